@@ -104,7 +104,7 @@ Agent::Agent(Inputs inputs)
            .thread = collector_.thread(),
            .clock = clock_,
            .identity = in_.identity,
-           .on_gauges = [this](auto readings) { symptoms_.on_gauges(std::move(readings)); }}),
+           .on_readings = [this](auto readings) { symptoms_.on_readings(std::move(readings)); }}),
       api_{node_,
            logs_,
            events_,

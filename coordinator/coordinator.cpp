@@ -309,9 +309,12 @@ int Coordinator::run() {
         start_upkeep();
     }
     attend_to_platform();
-    net::co_spawn(loop_,
-                  keep_lag(loop_, api_, api_.usage, upkeep_parts(NoticesOf::lag).set_notices),
+    net::co_spawn(loop_, keep_lag(loop_, api_, api_.usage, upkeep_parts(NoticesOf::lag)),
                   rethrow_failure);
+    net::co_spawn(
+        loop_,
+        keep_late_transactions(loop_, api_, upkeep_parts(NoticesOf::transactions).set_notices),
+        rethrow_failure);
     net::co_spawn(
         loop_, keep_mirrors(loop_, api_, api_.usage, upkeep_parts(NoticesOf::mirrors).set_notices),
         rethrow_failure);

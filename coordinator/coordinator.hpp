@@ -60,6 +60,7 @@ class Coordinator {
         slow_brokers,
         drains,
         lag,
+        transactions,
         mirrors
     };
 

@@ -12,6 +12,15 @@ constexpr std::chrono::seconds kGaugeLimit{2};
 constexpr std::chrono::seconds kNamesLast{60};
 constexpr std::chrono::seconds kNoNamesLast{10};
 
+std::string object_of(const jmx::ObjectName& name) {
+    const auto* const named = name.find(name.domain == "java.lang" ? "name" : "logDirectory");
+    auto object = named == nullptr ? std::string() : *named;
+    std::erase_if(object, [](char c) { return c == '"' || c == '\\'; });
+    return object;
+}
+
+}  // namespace
+
 std::optional<double> number_in(const jmx::BeanReading& reading) {
     if (reading.attributes.empty()) {
         return std::nullopt;
@@ -23,20 +32,6 @@ std::optional<double> number_in(const jmx::BeanReading& reading) {
     const auto* const real = std::get_if<double>(&data);
     return real != nullptr && std::isfinite(*real) ? std::optional(*real) : std::nullopt;
 }
-
-std::string object_of(const jmx::ObjectName& name) {
-    const auto* const topic = name.find("topic");
-    const auto* const partition = name.find("partition");
-    if (topic != nullptr && partition != nullptr) {
-        return *topic + "-" + *partition;
-    }
-    const auto* const named = name.find(name.domain == "java.lang" ? "name" : "logDirectory");
-    auto object = named == nullptr ? std::string() : *named;
-    std::erase_if(object, [](char c) { return c == '"' || c == '\\'; });
-    return object;
-}
-
-}  // namespace
 
 boost::asio::awaitable<void> GaugeReader::look_up(std::string_view pattern) {
     auto& known = names_[pattern];
@@ -74,7 +69,6 @@ GaugeReader::read_values(std::vector<Gauge> gauges) {
     co_return values;
 }
 
-// Each detail has its own deadline, because one of them has a bean for every partition.
 boost::asio::awaitable<std::vector<GaugeReading>> GaugeReader::read() {
     const auto rows = gauge_rows();
     std::vector<Gauge> gauges;

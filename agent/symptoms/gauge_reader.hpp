@@ -11,6 +11,9 @@
 
 namespace ballast::agent {
 
+// Returns the first attribute, if it is a finite number.
+std::optional<double> number_in(const jmx::BeanReading& reading);
+
 // One coroutine uses it at a time. The client and the clock outlive it.
 class GaugeReader {
   public:

@@ -22,7 +22,6 @@ using Alarm = std::optional<GaugeAlarm>;
 constexpr seconds kReadingCounts{30};
 constexpr seconds kHistoryKept{600};
 constexpr std::size_t kMostObjectsNamed = 3;
-constexpr std::size_t kMostDetailsKept = 16;  // readings; a broker has thousands of partitions
 constexpr std::string_view kProduceTime =
     "kafka.network:type=RequestMetrics,name=LocalTimeMs,request=Produce";
 
@@ -71,31 +70,15 @@ Alarm set_for_a_directory(const GaugeHistory& history, const SymptomSubject& /*n
     return directories.empty() ? std::nullopt : Alarm({.measured = first_few(directories)});
 }
 
-// Kafka judges a transaction's age by the timestamps of its records, so one that replays old
-// records is late at once. Such transactions end, and the distance to the last stable offset falls.
-Alarm stable_offset_stands(const GaugeHistory& history, const SymptomSubject& node) {
-    constexpr seconds kStandsFor{15};
-    if (!holds_over(history, kStandsFor, [](double value) { return value > 0; })) {
-        return std::nullopt;
-    }
-    const auto readings = readings_over(history, kStandsFor);
-    if (std::ranges::any_of(readings, &GaugeReading::lacks_details)) {
-        return above_zero_for<60>(history, node) ? Alarm({.measured = "some partitions"})
-                                                 : std::nullopt;
-    }
-    std::multimap<double, std::string, std::greater<>> by_lag;
-    for (const auto& [partition, lag] : history.back().details) {
-        const auto lag_in = [&](const auto& reading) { return detail_of(reading, partition); };
-        if (lag_in(readings.front()) > 0 && std::ranges::is_sorted(readings, {}, lag_in)) {
-            by_lag.emplace(lag, partition);
-        }
-    }
-    if (by_lag.empty()) {
-        return std::nullopt;
-    }
-    const auto names = by_lag | std::views::values;
-    return GaugeAlarm{.measured = first_few({names.begin(), names.end()}),
-                      .partition = names.front()};
+// The lag is 0 for a moment between two partitions.
+Alarm above_zero_lately(const GaugeHistory& history, const SymptomSubject& /*node*/) {
+    return std::ranges::any_of(history,
+                               [&](const GaugeReading& reading) {
+                                   return reading.sum() > 0 &&
+                                          history.back().at - reading.at < seconds{30};
+                               })
+               ? Alarm(GaugeAlarm{})
+               : std::nullopt;
 }
 
 Alarm fills_the_heap(const GaugeHistory& history, const SymptomSubject& node) {
@@ -165,8 +148,8 @@ Alarm near_its_maximum(const GaugeHistory& history, const SymptomSubject& /*node
 }
 
 // The gauge is the number of requests, and the detail their mean since the JVM's start.
-std::optional<double> recent_mean(const GaugeHistory& history) {
-    const auto readings = readings_over(history, seconds{15});
+std::optional<double> recent_mean(const GaugeHistory& history, seconds span = seconds{15}) {
+    const auto readings = readings_over(history, span);
     const auto total = [](const GaugeReading& one) { return one.sum() * detail_of(one); };
     const auto requests = readings.empty() ? 0 : history.back().sum() - readings.front().sum();
     return requests > 0 && !history.back().lacks_details && !readings.front().lacks_details
@@ -212,17 +195,23 @@ constexpr std::array kGaugeRows{
                         "transactions, so their producers cannot continue",
              .advice = "run `ballast topic describe __transaction_state`, and bring its replicas "
                        "back in sync; the coordinator keeps trying"},
+    // Kafka judges a transaction's age by the timestamps of its records, so one that replays old
+    // records is late at once. The coordinator therefore examines the partitions itself.
     GaugeRow{.gauge = {"kafka.server:type=ReplicaManager,name=PartitionsWithLateTransactionsCount"},
-             .detail = {"kafka.cluster:type=Partition,name=LastStableOffsetLag,*"},
-             .rule = stable_offset_stands,
-             .code = "TRANSACTION_LATE",
-             .severity = kWarning,
-             .finding = "a transaction is open beyond the longest timeout, and read_committed "
-                        "consumers of {measured} cannot read past it",
-             .advice = "run `ballast kafka transactions find-hanging --broker-id {id}`. Abort only "
-                       "what it lists, with `ballast kafka transactions abort --topic TOPIC "
-                       "--partition N --start-offset OFFSET`, which discards the records of that "
-                       "transaction. If it lists nothing, the producer is still at work"},
+             .rule = above_zero_for<0>,
+             .code = agent_api::kTransactionLate,
+             .severity = kInformation,
+             .finding = "{measured} of its partitions have an open transaction with records that "
+                        "are older than the longest timeout",
+             .advice = "run `ballast kafka transactions find-hanging --broker-id {id}`"},
+    GaugeRow{
+        .gauge = {"kafka.server:type=ReplicaAlterLogDirsManager,name=MaxLag,clientId="
+                  "ReplicaAlterLogDirs"},
+        .rule = above_zero_lately,
+        .code = agent_api::kMovingBetweenDisks,
+        .severity = kInformation,
+        .finding = "the broker has copied replicas between its log directories in the last 30 s",
+        .advice = ""},
     GaugeRow{
         .gauge = {"kafka.log:type=LogCleanerManager,name=uncleanable-partitions-count,*"},
         .rule = above_zero_for<0>,
@@ -301,7 +290,7 @@ constexpr std::array kGaugeRows{
     GaugeRow{.gauge = {"java.lang:type=GarbageCollector,*", "CollectionTime"},
              .detail = {"java.lang:type=GarbageCollector,*", "CollectionCount"},
              .rule = pauses_are_long,
-             .code = "GC_PAUSES_LONG",
+             .code = agent_api::kGcPausesLong,
              .severity = kWarning,
              .finding = "garbage collection pauses the broker {measured}",
              .advice =
@@ -353,9 +342,6 @@ void GaugeHistories::add(std::vector<GaugeReading> readings) {
         while (history.back().at - history.front().at > kHistoryKept) {
             history.pop_front();
         }
-        if (history.size() > kMostDetailsKept) {
-            history[history.size() - kMostDetailsKept - 1].details.clear();
-        }
     }
 }
 
@@ -378,20 +364,31 @@ std::vector<agent_api::Symptom> GaugeHistories::symptoms(const SymptomSubject& n
                  fmt::runtime(node.is_in_pod && !row.advice_in_pod.empty() ? row.advice_in_pod
                                                                            : row.advice),
                  fmt::arg("node", node.name), fmt::arg("id", node.id), fmt::arg("pid", node.pid),
-                 fmt::arg("limit", alarm->raised_limit)),
-             .partition = alarm->partition});
+                 fmt::arg("limit", alarm->raised_limit))});
         log.explain(found.back(), node);
     }
     return found;
 }
 
-std::optional<double> GaugeHistories::produce_ms(SteadyTime now) const {
+const GaugeHistory* GaugeHistories::current(std::string_view bean, SteadyTime now) const {
     for (std::size_t i = 0; i < rows_.size(); ++i) {
-        if (kGaugeRows.at(i).gauge.bean == kProduceTime && is_current(rows_[i], now)) {
-            return recent_mean(rows_[i]);
+        if (kGaugeRows.at(i).gauge.bean == bean && is_current(rows_[i], now)) {
+            return &rows_[i];
         }
     }
-    return std::nullopt;
+    return nullptr;
+}
+
+std::optional<double> GaugeHistories::produce_ms(SteadyTime now) const {
+    const auto* const history = current(kProduceTime, now);
+    return history == nullptr ? std::nullopt : recent_mean(*history);
+}
+
+bool GaugeHistories::completes_writes(SteadyTime now) const {
+    constexpr double kQuickMs = 1000;
+    const auto* const history = current(kProduceTime, now);
+    return history != nullptr && now - history->back().at < seconds{8} &&
+           recent_mean(*history, seconds{1}).value_or(kQuickMs) < kQuickMs;
 }
 
 }  // namespace ballast::agent

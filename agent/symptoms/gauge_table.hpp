@@ -19,7 +19,7 @@ struct Gauge {
     std::string_view attribute = "Value";
 };
 
-// The keys are the partition, log directory or collector of each bean, or else empty. A gauge that
+// The keys are the log directory or collector of each bean, or else empty. A gauge that
 // this Kafka lacks, or that could not be read, has no values.
 struct GaugeReading {
     SteadyTime at{};
@@ -34,7 +34,6 @@ using GaugeHistory = std::deque<GaugeReading>;  // oldest first
 struct GaugeAlarm {
     std::string measured;  // for the finding's {measured}
     bool is_harmless = false;
-    std::string partition = {};
     double raised_limit = 0;  // for the advice's {limit}
 };
 
@@ -59,11 +58,14 @@ class GaugeHistories {
     std::vector<agent_api::Symptom> symptoms(const SymptomSubject& node, const LogDigest& log,
                                              SteadyTime now) const;
     std::optional<double> produce_ms(SteadyTime now) const;
+    bool completes_writes(SteadyTime now) const;
     std::optional<SteadyTime> last_read() const { return last_read_; }
 
   private:
     std::vector<GaugeHistory> rows_;
     std::optional<SteadyTime> last_read_;
+
+    const GaugeHistory* current(std::string_view bean, SteadyTime now) const;
 };
 
 }  // namespace ballast::agent

@@ -7,6 +7,7 @@
 
 #include "agent/health/readiness.hpp"
 #include "agent/relay/zookeeper_relay.hpp"
+#include "agent/symptoms/client_reader.hpp"
 #include "agent/symptoms/gauge_reader.hpp"
 #include "common/net/address.hpp"
 
@@ -29,10 +30,11 @@ class Asker {
         : clock_(parts.clock),
           target_(probe_target(parts.identity)),
           client_(parts.thread.get_executor(), jmx::LocalJvm{jvm}),
-          gauge_reader_(client_, clock_) {}
+          gauge_reader_(client_, clock_),
+          client_reader_(client_, clock_) {}
 
     // Those of the last look, which has ended.
-    std::vector<GaugeReading> take_gauges() { return std::exchange(gauges_, {}); }
+    JvmReadings take_readings() { return std::exchange(readings_, {}); }
 
     static net::awaitable<JvmFigures> look(std::shared_ptr<Asker> self) {
         JvmFigures figures;
@@ -47,7 +49,13 @@ class Asker {
             }
         } else if (const auto readings = co_await self->client_.read(broker_requests(), kLimit)) {
             figures.broker = broker_figures(*readings);
-            self->gauges_ = co_await self->gauge_reader_.read();
+            self->readings_.gauges = co_await self->gauge_reader_.read();
+            self->readings_.clients = co_await self->client_reader_.read();
+        }
+        if (self->target_.role != Role::zookeeper) {
+            if (const auto raft = co_await self->client_.read({voter_request()}, kLimit)) {
+                self->readings_.voter = to_voter_reading(raft->front());
+            }
         }
         auto collectors = co_await self->client_.query_names(kGarbageCollectors, kLimit);
         if (!collectors) {
@@ -66,7 +74,8 @@ class Asker {
     jmx::JmxClient client_;
     GcWindow gc_;
     GaugeReader gauge_reader_;
-    std::vector<GaugeReading> gauges_;
+    ClientReader client_reader_;
+    JvmReadings readings_;
 };
 
 }  // namespace
@@ -104,7 +113,7 @@ struct JvmWatch::State : std::enable_shared_from_this<State> {
                                     [self, of = std::move(of), found = std::move(found)]() mutable {
                                         if (self->asker == of) {
                                             self->figures = std::move(found);
-                                            self->parts.on_gauges(of->take_gauges());
+                                            self->parts.on_readings(of->take_readings());
                                             self->wait(self->period());
                                         }
                                     });

@@ -9,7 +9,7 @@
 #include <memory>
 
 #include "agent/health/jvm_figures.hpp"
-#include "agent/symptoms/gauge_table.hpp"
+#include "agent/symptoms/jvm_readings.hpp"
 #include "common/base/clock.hpp"
 #include "common/cluster/node_identity.hpp"
 
@@ -24,7 +24,7 @@ class JvmWatch {
         boost::asio::thread_pool& thread;
         const Clock& clock;
         NodeIdentity identity;
-        std::function<void(std::vector<GaugeReading>)> on_gauges;
+        std::function<void(JvmReadings)> on_readings;
     };
 
     explicit JvmWatch(Parts parts);

@@ -13,6 +13,7 @@
 #include "agent/relay/broker_login.hpp"
 #include "agent/relay/controller_ports.hpp"
 #include "agent/symptoms/connections.hpp"
+#include "agent/symptoms/cpu_shortage.hpp"
 #include "agent/symptoms/disk_probes.hpp"
 #include "common/base/files.hpp"
 #include "common/base/properties.hpp"
@@ -29,6 +30,7 @@ using BrokerProperties = std::map<std::string, std::string>;
 constexpr std::chrono::seconds kSymptomPeriod{1};
 constexpr std::chrono::seconds kConnectionsPeriod{10};
 constexpr std::chrono::seconds kLimitsPeriod{30};
+constexpr std::chrono::seconds kCpuPeriod{5};
 constexpr std::chrono::seconds kGaugesMissed{90};
 constexpr std::chrono::seconds kOpenPortsPeriod{10};
 
@@ -97,6 +99,10 @@ struct SymptomWatch::State : std::enable_shared_from_this<State> {
         SteadyTime last_unready;
         JvmSetup setup = {};
         GaugeHistories gauges = {};
+        ClientHistory clients = {};
+        VoterHistory voter = {};
+        CpuHistory cpu = {};
+        SteadyTime next_cpu_reading{};
         std::vector<agent_api::Symptom> of_connections = {};
         SteadyTime next_check{};
         SteadyTime next_limits{};
@@ -164,6 +170,15 @@ struct SymptomWatch::State : std::enable_shared_from_this<State> {
                               (ports && !ports->failed.empty() ? kSymptomPeriod : kOpenPortsPeriod);
     }
 
+    static net::awaitable<void> read_cpu(std::shared_ptr<State> self, std::shared_ptr<Jvm> jvm,
+                                         pid_t pid) {
+        auto reading =
+            co_await run_blocking(self->parts.reader, [pid] { return read_cpu_groups(pid); });
+        const auto now = self->parts.clock.steady();
+        jvm->cpu.add(std::move(reading), now);
+        jvm->next_cpu_reading = now + kCpuPeriod;
+    }
+
     void gather_from_jvm(agent_api::Symptoms& next, SteadyTime now) {
         if (now >= jvm->next_port_test && parts.node.identity().role != Role::zookeeper) {
             jvm->next_port_test = SteadyTime::max();
@@ -190,7 +205,19 @@ struct SymptomWatch::State : std::enable_shared_from_this<State> {
         std::ranges::copy(jvm->of_connections, std::back_inserter(next.found));
         std::ranges::move(jvm->gauges.symptoms(node, log, now), std::back_inserter(next.found));
         log.append_symptoms(next.found, node, now);
+        if (auto symptom = jvm->voter.symptom(jvm->controller_ports.used, now)) {
+            next.found.push_back(*std::move(symptom));
+        }
+        if (now >= jvm->next_cpu_reading) {
+            jvm->next_cpu_reading = SteadyTime::max();
+            net::co_spawn(parts.loop,
+                          read_cpu(shared_from_this(), jvm, static_cast<pid_t>(report.pid)),
+                          net::detached);
+        }
+        jvm->cpu.explain(next.found, node, report.ready);
         next.produce_ms = jvm->gauges.produce_ms(now);
+        next.completes_writes = jvm->gauges.completes_writes(now);
+        next.clients = jvm->clients.report(now);
         const auto read =
             std::max(jvm->gauges.last_read().value_or(SteadyTime{}), jvm->last_unready);
         if (parts.node.identity().role == Role::kafka && now - read > kGaugesMissed) {
@@ -234,12 +261,24 @@ void SymptomWatch::stop() {
 }
 
 void SymptomWatch::on_entry(const LogEntry& entry) {
-    state_->log.add(entry, state_->parts.clock.steady());
+    const auto now = state_->parts.clock.steady();
+    state_->log.add(entry, now);
+    if (state_->jvm && entry.level == LogLevel::info) {
+        state_->jvm->clients.add_log_message(entry.message, now);
+    }
 }
 
-void SymptomWatch::on_gauges(std::vector<GaugeReading> readings) {
-    if (state_->jvm) {
-        state_->jvm->gauges.add(std::move(readings));
+void SymptomWatch::on_readings(JvmReadings readings) {
+    const auto& jvm = state_->jvm;
+    if (!jvm) {
+        return;
+    }
+    jvm->gauges.add(std::move(readings.gauges));
+    if (readings.clients) {
+        jvm->clients.add(*readings.clients);
+    }
+    if (readings.voter) {
+        jvm->voter.add(*readings.voter, state_->parts.clock.steady());
     }
 }
 

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "agent/node/node.hpp"
-#include "agent/symptoms/gauge_table.hpp"
+#include "agent/symptoms/jvm_readings.hpp"
 #include "common/cluster/node_folder.hpp"
 
 namespace ballast::agent {
@@ -33,7 +33,7 @@ class SymptomWatch {
     void start(WallTime jvm_started);
     void stop();
     void on_entry(const LogEntry& entry);
-    void on_gauges(std::vector<GaugeReading> readings);
+    void on_readings(JvmReadings readings);
 
     // Adds the symptoms, and removes the warnings whose symptoms have ended since they were taken.
     void describe(NodeReport& report) const;

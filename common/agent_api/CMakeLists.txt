@@ -1,5 +1,5 @@
 ballast_library(agent_messages
-  SOURCES command.cpp dynamic_settings.cpp node_report.cpp quorum_recovery.cpp
+  SOURCES client_errors.cpp command.cpp error_table.cpp dynamic_settings.cpp node_report.cpp quorum_recovery.cpp
   DEPS ballast_base ballast_zookeeper)
 ballast_library(agent_client
   SOURCES agent.cpp at_once.cpp ensemble.cpp http_agent.cpp

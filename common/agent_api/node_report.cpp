@@ -157,12 +157,60 @@ void members(auto& json, ControllerPorts& ports) {
     json("failed", ports.failed);
 }
 
+void members(auto& json, ClientError& error) {
+    json("request", error.request);
+    json("error", error.error);
+    json("topic", error.topic);
+    json("listener", error.listener);
+    json("count", error.count);
+    json("recent", error.recent);
+    json("since", error.since);
+    json("lasted_seconds", error.lasted);
+    json("quiet_seconds", error.quiet);
+    json("streak_count", error.streak_count);
+    json("streak_readings", error.streak_readings);
+}
+
+void members(auto& json, ThrottledClient& client) {
+    json("quota", client.quota);
+    json("user", client.user);
+    json("client_id", client.client_id);
+    json("delay_ms", client.delay);
+    json("since", client.since);
+    json("lasted_seconds", client.lasted);
+}
+
+void members(auto& json, Rejection& rejection) {
+    json("host", rejection.host);
+    json("principal", rejection.principal);
+    json("operation", rejection.operation);
+    json("resource", rejection.resource);
+    json("name", rejection.name);
+}
+
+void members(auto& json, Rebalancing& group) {
+    json("group", group.group);
+    json("reason", group.reason);
+    json("count", group.count);
+    json("quiet_seconds", group.quiet);
+}
+
+void members(auto& json, ClientErrors& clients) {
+    json("reading", clients.reading);
+    json("errors", clients.errors);
+    json("throttled", clients.throttled);
+    json("rejections", clients.rejections);
+    json("rebalancing", clients.rebalancing);
+}
+
 void members(auto& json, Symptoms& symptoms) {
     json("found", symptoms.found);
     json("disks", symptoms.disks);
     json("produce_ms", symptoms.produce_ms);
     json.if_any("jvm_started", symptoms.jvm_started);
     json.if_any("controller_ports", symptoms.controller_ports);
+    json.if_any("clients", symptoms.clients);
+    json("completes_writes", symptoms.completes_writes);
 }
 
 void members(auto& json, VersionsOf& of) {

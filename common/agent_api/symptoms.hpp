@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "common/agent_api/client_errors.hpp"
 #include "common/base/clock.hpp"
 
 namespace ballast::agent_api {
@@ -20,6 +21,12 @@ inline constexpr const char* kReplicationFailed = "REPLICATION_FAILED";
 inline constexpr const char* kGroupCoordinatorFailed = "GROUP_COORDINATOR_FAILED";
 inline constexpr const char* kTransactionCoordinatorFailed = "TRANSACTION_COORDINATOR_FAILED";
 inline constexpr const char* kConnectionLimitReached = "CONNECTION_LIMIT_REACHED";
+inline constexpr const char* kTransactionLate = "TRANSACTION_LATE";
+inline constexpr const char* kVoterWithoutLeader = "VOTER_WITHOUT_LEADER";
+inline constexpr const char* kMovingBetweenDisks = "MOVING_BETWEEN_DISKS";
+inline constexpr const char* kGcPausesLong = "GC_PAUSES_LONG";
+inline constexpr const char* kCpuThrottled = "CPU_THROTTLED";
+inline constexpr const char* kCpuPressure = "CPU_PRESSURE";
 
 // A severity that a newer agent adds counts as information.
 inline constexpr const char* kInformation = "info";
@@ -66,6 +73,8 @@ struct Symptoms {
     std::optional<double> produce_ms = {};
     std::optional<WallTime> jvm_started = {};
     std::optional<ControllerPorts> controller_ports = {};  // An older agent has none.
+    std::optional<ClientErrors> clients = {};  // A serving broker has them, once they were read.
+    bool completes_writes = false;  // Produce requests have ended quickly in the last seconds.
 };
 
 }  // namespace ballast::agent_api

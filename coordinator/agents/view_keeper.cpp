@@ -15,6 +15,7 @@
 #include <utility>
 
 #include "coordinator/agents/agent_polls.hpp"
+#include "coordinator/model/catch_up.hpp"
 #include "coordinator/model/disk_growth.hpp"
 
 namespace ballast::coordinator {
@@ -137,6 +138,8 @@ struct ViewKeeper::State {
             node.disk_left = growth.left();
         }
         if (auto* const place = node_named(name); place != nullptr && named[name] == asked) {
+            node.sync = place->sync;  // A snapshot may have changed these two meanwhile.
+            node.caught_up = place->caught_up;
             *place = std::move(node);
         }
         co_return times.period;
@@ -159,6 +162,9 @@ struct ViewKeeper::State {
         co_await metadata.take(view.nodes, view.kafka);
         if (!view.kafka.taken) {
             co_return times.period / 10;  // the first one comes as soon as an agent was heard
+        }
+        if (view.kafka.failure.empty()) {
+            note_catch_up(view.nodes, view.kafka.partitions, clock.steady());
         }
         const auto period = snapshot_period(metadata.cost(), times.period);
         // What is taken seldom is older before the next comes, and as good.

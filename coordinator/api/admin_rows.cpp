@@ -6,6 +6,7 @@
 
 #include "common/http/envelope.hpp"
 #include "coordinator/admin/admin_route.hpp"
+#include "coordinator/usage/group_findings.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -45,6 +46,16 @@ boost::asio::awaitable<http::Response> serve_admin(ApiParts& parts, const AdminR
     if (route.api.answer.empty()) {
         co_return http::Response{.content_type = route.api.content_type,
                                  .body = std::move(answer->bytes)};
+    }
+    // Only the coordinator's periodic readings show a stall.
+    if (const auto& lag = parts.usage.lag; lag.taken && request.method == "GET") {
+        if (request.path == "/v1/group") {
+            add_stalls(lag.groups, answer->body);
+        } else if (request.path == "/v1/groups") {
+            for (auto& group : answer->body["groups"]) {
+                add_stalls(lag.groups, group);
+            }
+        }
     }
     co_return http::json_response(answer->body, route.api.status);
 }

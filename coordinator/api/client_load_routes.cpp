@@ -71,6 +71,8 @@ Json::Value client_row_value(const ClientRow& row, const ClientLoad& load) {
         out[kClientMeters.at(meter).member] =
             load.is_measured.at(meter) ? row.rates.at(meter) : Json::Value();
     }
+    out["throttle_ms"] = row.throttle.count();
+    out["throttled_by"] = row.throttled_by.empty() ? Json::Value() : row.throttled_by;
     return out;
 }
 

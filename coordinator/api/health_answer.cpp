@@ -21,6 +21,10 @@ Json::Value finding_value(const Finding& finding, std::optional<std::size_t> cau
     out["nodes"] = text_array(finding.nodes);
     out["partitions"] = text_array(finding.partitions.names);
     out["partition_count"] = count_value(finding.partitions.count);
+    const auto application = finding.application.value_or(Application{});
+    out["about_application"] = finding.application.has_value();
+    out["topics"] = text_array(application.topics);
+    out["groups"] = text_array(application.groups);
     out["caused_by"] = cause ? count_value(*cause) : Json::Value();
     return out;
 }

@@ -15,6 +15,7 @@
 #include "common/cluster/desired_state.hpp"
 #include "common/cluster/metadata_from.hpp"
 #include "common/cluster/node_identity.hpp"
+#include "coordinator/model/application.hpp"
 #include "coordinator/model/partition_table.hpp"
 #include "coordinator/model/strays.hpp"
 
@@ -107,6 +108,10 @@ struct NodeView {
     // These two are as in its report.
     bool clears_checkpoints = true;
     bool shares_listener_settings = true;
+    // Whether its replicas are in sync, and why not. See note_catch_up().
+    enum class Sync : std::uint8_t { catching_up, in_sync, pushed_out };
+    Sync sync = Sync::catching_up;
+    std::optional<SteadyTime> caught_up = {};  // It was still catching up then.
 };
 
 // The ports that the voters have announced in the metadata log.
@@ -183,6 +188,8 @@ struct Notice {
     Outlook outlook = Outlook::none;
     bool is_critical = false;  // Clients fail now, so the verdict is UNSAFE.
     std::vector<std::string> nodes = {};
+    std::optional<Application> application = {};  // as in a finding
+    std::vector<std::string> partitions = {};     // "orders-3"
 
     bool operator==(const Notice&) const = default;
 };

@@ -25,4 +25,14 @@ inline bool waits_for_disk(const NodeView& node) {
            });
 }
 
+inline constexpr std::chrono::milliseconds kSlowSync{500};
+
+// Whether a test write has not returned for a while, or all recent ones were slow.
+inline bool has_sick_disk(const NodeView& node) {
+    return waits_for_disk(node) ||
+           (node.symptoms && std::ranges::any_of(node.symptoms->disks, [](const auto& disk) {
+                return disk.shortest >= kSlowSync;
+            }));
+}
+
 }  // namespace ballast::coordinator

@@ -172,6 +172,7 @@ struct Attention {
     MoveAttention moving;
     HandoverAttention handover;
     ReorderWatch reorders;
+    ClientWatch clients;
     struct Progress {
         std::string operation;
         std::string stage;

@@ -7,6 +7,7 @@
 
 #include "common/base/units.hpp"
 #include "common/document/secrets.hpp"
+#include "coordinator/operations/client_check.hpp"
 #include "coordinator/operations/kinds.hpp"
 #include "coordinator/operations/repair_starts.hpp"
 #include "coordinator/plan/evidence.hpp"
@@ -15,6 +16,8 @@
 
 namespace ballast::coordinator {
 namespace {
+
+using Outcome = ClientVerdict::Outcome;
 
 // The agent probes a serving broker every 5 s, and gives it 2 s.
 constexpr std::chrono::seconds kTrialTime{8};
@@ -252,6 +255,21 @@ class Rollout {
         return true;
     }
 
+    // After a failure, the operation has halted or is taking the settings back.
+    Outcome judge(const Members& members) {
+        std::vector<std::string> changed;
+        for (const auto& member : members) {
+            if (member.node->role == Role::kafka && member.attention->has_settings) {
+                changed.push_back(member.node->name);
+            }
+        }
+        const auto [outcome, failure] = judge_trial(operation_, attention_.clients, now_, changed);
+        if (outcome == Outcome::failed && acts(operation_.state)) {
+            begin_undo(kClientErrors, failure + " (--allow-client-errors accepts that)");
+        }
+        return outcome;
+    }
+
     void watch_trial(const Member& member) {
         if (operation_.state != OperationState::running) {
             begin_undo("", "");
@@ -260,7 +278,12 @@ class Rollout {
         if (!serves(member) || !member.seen->ready) {
             member.attention->has_settings = false;
         }
-        if (member.attention->has_settings && has_lasted(member, kTrialTime)) {
+        const auto clients = judge({member});
+        if (clients == Outcome::failed) {
+            return;
+        }
+        if (member.attention->has_settings && has_lasted(member, kTrialTime) &&
+            clients == Outcome::passed) {
             operation_.tell(now_.wall, fmt::format("{} has served with the new settings for {}",
                                                    member.node->name, format_duration(kTrialTime)));
             begin_spread(rollout_);
@@ -354,8 +377,15 @@ class Rollout {
             }
         }
         std::erase_if(members, [](const Member& one) { return one.node->turn != Turn::in_hand; });
+        // Without a trial, all brokers are judged together, and only against their past.
+        const auto clients = members.empty() ? Outcome::passed : judge(members);
+        if (clients == Outcome::failed) {
+            return;
+        }
         send_to_serving(members, settings);
-        if (lasting < std::ssize(members)) {
+        if (lasting == std::ssize(members) && clients == Outcome::watching) {
+            wait_for(members.front(), "is watched for client errors");
+        } else if (lasting < std::ssize(members)) {
             // The override that is replaced may be what keeps its broker from answering.
             if ((rollout_.is_repair || !rollout_.replaced.empty()) && is_stuck(members)) {
                 store(settings);
@@ -406,7 +436,7 @@ class Rollout {
         }
         step_.orders.clear();
         rollout_.is_undoing = false;
-        const auto outcome = outcome_of_undo(is_undone);
+        const auto outcome = outcome_of_undo(operation_, attention_.stored_settings, is_undone);
         finish(members, Turn::waiting);
         if (is_undone) {
             rollout_.overrides.clear();
@@ -417,23 +447,6 @@ class Rollout {
                     (rollout_.failure.empty() ? "" : rollout_.failure + "; ") + outcome);
         }
     }
-
-    std::string outcome_of_undo(bool is_undone) const {
-        if (!is_undone) {
-            return fmt::format(
-                "the settings could not be taken back; {}see `ballast health` and `ballast drift`",
-                attention_.stored_settings.problem.contains(agent_api::kDynamicSettingsPath)
-                    ? "the agents are too old for that, so upgrade them, then "
-                    : "");
-        }
-        if (!rollout_.has_spread) {
-            return "the settings were taken back, and no other broker got them";
-        }
-        return rollout_.previous.size() == operation_.work.document.settings.size()
-                   ? "the settings were taken back"
-                   : "the settings were taken back, except those that protect records; see "
-                     "`ballast diff`";
-    }
 };
 
 }  // namespace
@@ -443,6 +456,8 @@ std::optional<Batch> next_settings(Operation& operation, Attention& attention, c
     auto batch = all_waiting(operation);
     auto& rollout = operation.work.document.rollout;
     attention.stored_settings = {};
+    operation.clients.has_passed = false;
+    note_earlier_errors(operation, attention, now.view);
     if (rollout.trial_node.empty()) {
         begin_spread(rollout);
         return batch;

@@ -27,6 +27,8 @@ BrokerSettings settings_given(const OperationBook& book, std::string_view after 
 bool has_left_overrides(const Operation& operation);
 // The changes that take its overrides back. A value that was set by hand returns.
 agent_api::DynamicSettings undone_overrides(const SettingsRollout& rollout);
+std::string outcome_of_undo(const Operation& operation, const Attention::StoredSettings& stored,
+                            bool is_undone);
 // Asks the brokers' agents in turn to write the changes to the quorum, at most once a second.
 std::optional<Order> order_to_store(agent_api::DynamicSettings changes,
                                     Attention::StoredSettings& attention, const Situation& now);

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "coordinator/operations/canaries.hpp"
+#include "coordinator/operations/client_check.hpp"
 #include "coordinator/operations/kinds.hpp"
 #include "coordinator/operations/repair_starts.hpp"
 #include "coordinator/plan/controller_switch.hpp"
@@ -109,7 +110,11 @@ std::optional<Batch> next_restarts(Operation& operation, Attention& attention, c
         return std::nullopt;
     }
     if (!blocker) {
+        // The calm between two batches passes during the watch.
         blocker = clients_object(operation, attention, now);
+        if (waits_for_clients(operation, attention, now, step)) {
+            return std::nullopt;
+        }
     }
     if (blocker) {
         step.waits = {*std::move(blocker)};
@@ -151,6 +156,9 @@ std::optional<Batch> next_restarts(Operation& operation, Attention& attention, c
         operation.expected_left = plan.expected + later.expected;
     }
     tell_blind_spots(operation, now);
+    if (!operation.work.document.revision.empty() && !operation.clients.has_passed) {
+        note_earlier_errors(operation, attention, now.view);
+    }
     return batch;
 }
 

@@ -13,6 +13,7 @@
 
 #include "common/base/clock.hpp"
 #include "common/cluster/node_identity.hpp"
+#include "coordinator/operations/client_check_state.hpp"
 #include "coordinator/operations/moves.hpp"
 #include "coordinator/operations/staged.hpp"
 #include "coordinator/plan/broker_setting.hpp"
@@ -180,6 +181,7 @@ struct Operation {
     std::string request_digest = {};  // of the body that came with request_key
     Handover handover = {};
     std::string subject = {};  // as in its request
+    ClientCheck clients = {};
 
     void tell(WallTime at, std::string text);
     bool operator==(const Operation&) const = default;

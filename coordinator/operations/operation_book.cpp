@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "common/base/text.hpp"
+#include "coordinator/operations/client_check.hpp"
 #include "coordinator/operations/kinds.hpp"
 #include "coordinator/operations/next_document.hpp"
 #include "coordinator/plan/evidence.hpp"
@@ -245,8 +246,11 @@ std::expected<OperationBook::Begun, Refusal> OperationBook::begin(const Operatio
               fmt::format("superseded by {}-{}", to_string(request.work.kind), number));
         apply(*other, OperationEvent::idle, now, other->message);
     }
-    return Begun{.operation = &adopt(make_operation(request, plan, view, number, now)),
-                 .fresh = true};
+    auto operation = make_operation(request, plan, view, number, now);
+    if (row_of(request.work.kind).changes_desired_state) {
+        operation.clients.suspects = find_suspect_errors(operations_, view, now);
+    }
+    return Begun{.operation = &adopt(std::move(operation)), .fresh = true};
 }
 
 Operation& OperationBook::adopt(Operation operation) {

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <json/json.h>
 
+#include <array>
 #include "common/base/json.hpp"
 #include "coordinator/operations/roll_options_json.hpp"
 
@@ -115,6 +116,9 @@ void put_rollout(const SettingsRollout& rollout, Json::Value& out) {
     out["undoing"] = rollout.is_undoing;
     out["failure_code"] = rollout.failure_code;
     out["failure"] = rollout.failure;
+    if (rollout.is_protective) {
+        out["protective"] = true;
+    }
     if (!rollout.replaced.empty()) {
         put_dynamic_settings(rollout.replaced, out["replaced"]);
     }
@@ -132,6 +136,7 @@ Result<SettingsRollout> read_rollout(const Json::Value& object) {
     TRY(rollout.is_undoing, view.boolean_or("undoing", false));
     TRY(rollout.failure_code, view.string("failure_code"));
     TRY(rollout.failure, view.string("failure"));
+    TRY(rollout.is_protective, view.boolean_or("protective", false));
     if (view.has("replaced")) {
         TRY(rollout.replaced, agent_api::read_dynamic_settings(object["replaced"]));
     }
@@ -188,6 +193,39 @@ Result<void> read_steps(const JsonView& view, NewDocument& document) {
     return {};
 }
 
+constexpr std::array kErrorKeyLists{std::pair("blamed", &ClientCheck::blamed),
+                                    std::pair("accepted", &ClientCheck::accepted),
+                                    std::pair("suspects", &ClientCheck::suspects)};
+
+void put_client_check(const ClientCheck& check, Json::Value& out) {
+    out["passed"] = check.has_passed;
+    for (const auto& [key, count] : check.earlier) {
+        auto& entry = out["earlier"].append(Json::objectValue);
+        entry["error"] = key;
+        entry["count"] = Json::Int64{count};
+    }
+    for (const auto& [name, member] : kErrorKeyLists) {
+        for (const auto& key : check.*member) {
+            out[name].append(key);
+        }
+    }
+}
+
+Result<ClientCheck> read_client_check(const JsonView& view) {
+    ClientCheck check;
+    TRY(check.has_passed, view.boolean_or("passed", false));
+    TRY(const auto earlier, view.objects("earlier"));
+    for (const auto& entry : earlier) {
+        TRY(const auto key, entry.string("error"));
+        TRY(check.earlier[key], entry.integer("count"));
+    }
+    for (const auto& [name, member] : kErrorKeyLists) {
+        TRY(const auto keys, view.strings(name));
+        check.*member = {keys.begin(), keys.end()};
+    }
+    return check;
+}
+
 Result<std::chrono::seconds> read_seconds(const JsonView& view, const char* key) {
     TRY(const auto count, view.integer(key));
     return std::chrono::seconds{count};
@@ -232,6 +270,9 @@ Json::Value to_json_value(const Operation& operation) {
     }
     if (operation.staged) {
         put_staged(*operation.staged, out);
+    }
+    if (operation.clients != ClientCheck{}) {
+        put_client_check(operation.clients, out["client_check"]);
     }
     if (!operation.subject.empty()) {
         out["subject"] = operation.subject;
@@ -305,6 +346,10 @@ Result<Operation> read_operation(std::string_view json) {
     }
     if (has_stages(operation.work.kind)) {
         TRY(operation.staged, read_staged(root));
+    }
+    if (view.has("client_check")) {
+        TRY(const auto check, view.object("client_check"));
+        TRY(operation.clients, read_client_check(check));
     }
     TRY(operation.subject, view.string_or("subject", ""));
     TRY(operation.parent, view.string_or("parent", ""));

@@ -68,6 +68,7 @@ Result<RollOptions> read_roll_options(const Json::Value& object) {
     TRY(options.max_parallel, read_max_parallel(object));
     TRY(options.spare, read_spare(object));
     TRY(options.allow_unavailable, view.boolean_or("allow_unavailable", false));
+    TRY(options.allow_client_errors, view.boolean_or("allow_client_errors", false));
     return options;
 }
 
@@ -81,6 +82,9 @@ void put_roll_options(const RollOptions& options, Json::Value& object) {
         options.max_parallel ? Json::Value(*options.max_parallel) : Json::Value("auto");
     object["spare"] = options.spare;
     object["allow_unavailable"] = options.allow_unavailable;
+    if (options.allow_client_errors) {
+        object["allow_client_errors"] = true;
+    }
 }
 
 }  // namespace ballast::coordinator

@@ -1,5 +1,6 @@
 // The dynamic settings that operations have left in the metadata quorum, and how to change them
 // there.
+#include <fmt/format.h>
 #include <algorithm>
 #include <ranges>
 
@@ -27,6 +28,25 @@ agent_api::DynamicSettings undone_overrides(const SettingsRollout& rollout) {
         }
     }
     return changes;
+}
+
+std::string outcome_of_undo(const Operation& operation, const Attention::StoredSettings& stored,
+                            bool is_undone) {
+    const auto& document = operation.work.document;
+    if (!is_undone) {
+        return fmt::format(
+            "the settings could not be taken back; {}see `ballast health` and `ballast drift`",
+            stored.problem.contains(agent_api::kDynamicSettingsPath)
+                ? "the agents are too old for that, so upgrade them, then "
+                : "");
+    }
+    if (!document.rollout.has_spread) {
+        return "the settings were taken back, and no other broker got them";
+    }
+    return document.rollout.previous.size() == document.settings.size()
+               ? "the settings were taken back"
+               : "the settings were taken back, except those that protect records; see "
+                 "`ballast diff`";
 }
 
 std::optional<Order> order_to_store(agent_api::DynamicSettings changes,

@@ -10,6 +10,7 @@
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
 #include "common/document/migration.hpp"
+#include "coordinator/operations/client_check.hpp"
 #include "coordinator/operations/kinds.hpp"
 #include "coordinator/plan/evidence.hpp"
 
@@ -173,9 +174,12 @@ PlannedRestarts operation_health(const Operation* operation, const Step& last_st
             .code = "OPERATION_HALTED",
             .severity = Severity::warning,
             .message = fmt::format("{} is halted: {}", id, operation->message),
-            .next_step = fmt::format("fix the cause, then run `ballast operations resume {0}`; or "
-                                     "run `ballast operations cancel {0}`",
-                                     id)};
+            .next_step =
+                operation->code == kClientErrors
+                    ? ""
+                    : fmt::format("fix the cause, then run `ballast operations resume {0}`; or "
+                                  "run `ballast operations cancel {0}`",
+                                  id)};
     } else if (acts(operation->state) &&
                (stall != last_step.waits.end() || waits_for(last_step, "JOURNAL_NOT_WRITTEN"))) {
         const auto reasons = reasons_of(last_step);

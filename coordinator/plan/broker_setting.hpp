@@ -32,6 +32,8 @@ struct SettingsRollout {
     // Somebody set these on single brokers. The change removes them, and a failure brings back
     // those that have a value here.
     agent_api::DynamicSettings replaced = {};
+    // The settings tighten security or protect records, so failing clients do not take them back.
+    bool is_protective = false;
 
     bool operator==(const SettingsRollout&) const = default;
 };

@@ -6,8 +6,10 @@
 #include <string_view>
 #include <utility>
 
+#include "common/agent_api/symptoms.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/lost_majority.hpp"
 #include "coordinator/plan/trouble.hpp"
 
 namespace ballast::coordinator {
@@ -30,8 +32,9 @@ constexpr std::array<std::string_view, 11> kNodeFailures{"DISK_HUNG",
 // These explain missing replicas, but their broker still answers and votes.
 constexpr auto kPartialFailures = std::span(kNodeFailures).last<5>();
 // These explain why a broker does not answer its agent's probe.
-constexpr std::array<std::string_view, 2> kBehindNoAnswer{"CONNECTION_LIMIT_REACHED",
-                                                          "GC_PAUSES_LONG"};
+constexpr std::array<std::string_view, 4> kBehindNoAnswer{
+    "CONNECTION_LIMIT_REACHED", "GC_PAUSES_LONG", agent_api::kCpuThrottled,
+    agent_api::kCpuPressure};
 
 constexpr std::array<std::pair<std::string_view, Trouble>, 4> kReplicaShortages{{
     {"OFFLINE_PARTITIONS", Trouble::offline},
@@ -39,6 +42,11 @@ constexpr std::array<std::pair<std::string_view, Trouble>, 4> kReplicaShortages{
     {"AT_MIN_ISR", Trouble::at_min_isr},
     {"UNDER_REPLICATED", Trouble::under_replicated},
 }};
+
+bool lacks_cpu(const Finding& finding) {
+    return (finding.code == agent_api::kCpuThrottled || finding.code == agent_api::kCpuPressure) &&
+           finding.severity != Severity::info;
+}
 
 class CauseFinder {
   public:
@@ -57,9 +65,10 @@ class CauseFinder {
                 continue;
             }
             if (const auto failure = of_node(finding.nodes.front());
-                failure && findings[*failure].code == "NODE_NOT_READY" &&
-                finding.severity != Severity::info &&
-                std::ranges::count(kBehindNoAnswer, finding.code) > 0) {
+                failure && finding.severity != Severity::info &&
+                (findings[*failure].code == "NODE_NOT_READY"
+                     ? std::ranges::count(kBehindNoAnswer, finding.code) > 0
+                     : findings[*failure].code == "BROKER_NOT_REGISTERED" && lacks_cpu(finding))) {
                 failed_[finding.nodes.front()] = i;
             }
             if (finding.code == "REPLICA_DAMAGED" && !finding.partitions.names.empty()) {
@@ -74,6 +83,16 @@ class CauseFinder {
             !finding.nodes.empty()) {
             const auto cause = of_node(finding.nodes.front());
             return cause && &findings_[*cause] != &finding ? cause : std::nullopt;
+        }
+        if (code == agent_api::kGcPausesLong) {
+            const auto cause = std::ranges::find_if(findings_, [&](const Finding& other) {
+                return lacks_cpu(other) && other.nodes == finding.nodes;
+            });
+            return cause == findings_.end() ? CauseIndex()
+                                            : static_cast<std::size_t>(cause - findings_.begin());
+        }
+        if (code == agent_api::kVoterWithoutLeader) {
+            return of_lost_majority();
         }
         for (const auto& [shortage, trouble] : kReplicaShortages) {
             if (code == shortage) {
@@ -147,11 +166,18 @@ class CauseFinder {
         return of_all(names);
     }
 
-    CauseIndex of_unknown_controller() const {
+    CauseIndex of_lost_majority() const {
         for (const auto* const code : {"CONTROLLERS_NO_MAJORITY", "ZOOKEEPER_NO_MAJORITY"}) {
             if (const auto lost = index_of(code)) {
                 return of_all(findings_[*lost].nodes).value_or(*lost);
             }
+        }
+        return index_of(kVotersDisconnected);
+    }
+
+    CauseIndex of_unknown_controller() const {
+        if (const auto lost = of_lost_majority()) {
+            return lost;
         }
         const auto cause = of_any(ensemble_of(view_, Role::kafka).members);
         if (cause && findings_[*cause].severity != Severity::info) {

@@ -3,9 +3,12 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
+
+#include "coordinator/model/application.hpp"
 
 namespace ballast::coordinator {
 
@@ -35,6 +38,8 @@ struct Finding {
     bool blocks_restart = false;
     std::vector<std::string> nodes;
     NamedPartitions partitions;
+    // A finding about applications is information: it changes no verdict, and blocks nothing.
+    std::optional<Application> application = {};
 };
 
 // Why something is not allowed, or cannot be judged.

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "common/base/text.hpp"
+#include "coordinator/model/node_symptoms.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
 
@@ -60,6 +61,56 @@ std::vector<Finding> find_lost_majority(const ClusterView& view) {
                           "run `ballast quorum recover --dry-run`",
              .blocks_restart = true,
              .nodes = empty}};
+}
+
+void add_disconnected_voters(const ClusterView& view, std::vector<Finding>& findings) {
+    const auto explains = [](const Finding& finding) {
+        return finding.code == "CONTROLLER_DISKS_LOST" || finding.code == "CONTROLLERS_NO_MAJORITY";
+    };
+    if (has_fresh_quorum(view) || std::ranges::any_of(findings, explains)) {
+        return;
+    }
+    const auto& known = view.kafka.quorum.voters;
+    std::size_t voters = 0;
+    std::size_t silent = 0;
+    std::vector<std::string> running;
+    std::vector<std::string> seeking;
+    std::int32_t port = 0;
+    for (const auto& node : view.nodes) {
+        if (node.role == Role::zookeeper ||
+            (known.empty() ? !should_vote(view, node) : find_voter(view, node.id) == nullptr)) {
+            continue;
+        }
+        ++voters;
+        if (!is_fresh(view, node.heard)) {
+            ++silent;
+        } else if (!node.incarnation.empty()) {
+            running.push_back(node.name);
+            if (find_symptom(node, agent_api::kVoterWithoutLeader) != nullptr) {
+                seeking.push_back(node.name);
+                port = node.symptoms->controller_ports.value_or(agent_api::ControllerPorts{}).used;
+            }
+        }
+    }
+    // One voter alone may be the only one that is cut off. A silent one may be part of a majority.
+    if (seeking.empty() || 2 * (running.size() - seeking.size() + silent) > voters) {
+        return;
+    }
+    const auto where = port == 0 ? "the controller listener's port" : fmt::format("port {}", port);
+    findings.push_back(
+        {.code = kVotersDisconnected,
+         .severity = Severity::critical,
+         .message = fmt::format(
+             "the controller quorum has no majority: {} of {} voters are running, "
+             "but cannot reach each other; {} keep{} looking for a leader",
+             running.size(), voters, join(seeking, ", "), seeking.size() == 1 ? "s" : ""),
+         .next_step = fmt::format(
+             "check that the network, the firewalls and any NetworkPolicy allow {} between {}. If "
+             "they do, run `ballast logs {} --since 10m --level WARN` to look for TLS or login "
+             "errors. A restart does not help",
+             where, join(running, ", "), seeking.front()),
+         .blocks_restart = true,
+         .nodes = running});
 }
 
 }  // namespace ballast::coordinator

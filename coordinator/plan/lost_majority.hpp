@@ -16,4 +16,9 @@ bool should_vote(const ClusterView& view, const NodeView& node);
 // CONTROLLER_DISKS_LOST, if so many metadata logs are known to be empty that no majority is left.
 std::vector<Finding> find_lost_majority(const ClusterView& view);
 
+inline constexpr const char* kVotersDisconnected = "VOTERS_DISCONNECTED";
+// Adds that finding if the voters themselves report that they find no leader, and none of
+// `findings` explains that.
+void add_disconnected_voters(const ClusterView& view, std::vector<Finding>& findings);
+
 }  // namespace ballast::coordinator

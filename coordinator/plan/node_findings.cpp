@@ -253,6 +253,21 @@ void add_conditions(const NodeView& node, std::vector<Finding>& findings) {
 
 }  // namespace
 
+Finding finding_of_notice(const Notice& notice) {
+    Finding finding{.code = notice.code,
+                    .severity = notice.is_critical ? Severity::critical
+                                : notice.degrades  ? Severity::warning
+                                                   : Severity::info,
+                    .message = notice.message,
+                    .next_step = notice.next_step,
+                    .nodes = notice.nodes,
+                    .application = notice.application};
+    for (const auto& partition : notice.partitions) {
+        finding.partitions.add(partition);
+    }
+    return finding;
+}
+
 std::vector<Finding> find_node_symptoms(const ClusterView& view) {
     const auto damaged = find_damaged_copies(view);
     std::vector<Finding> findings;
@@ -266,9 +281,11 @@ std::vector<Finding> find_node_symptoms(const ClusterView& view) {
         }
         std::ranges::move(find_slow_disks(view, node), std::back_inserter(findings));
         for (const auto& symptom : node.symptoms->found) {
-            auto finding = symptom.code == agent_api::kDiskHung
-                               ? std::nullopt
-                               : finding_of_symptom(view, node, symptom, damaged);
+            // These two have findings of their own, which know more.
+            auto finding =
+                symptom.code == agent_api::kDiskHung || symptom.code == agent_api::kTransactionLate
+                    ? std::nullopt
+                    : finding_of_symptom(view, node, symptom, damaged);
             // Every follower reports the damage of its leader.
             const auto is_same_copy = [&](const Finding& other) {
                 return other.code == agent_api::kReplicaDamaged && other.code == finding->code &&

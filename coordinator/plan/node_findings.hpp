@@ -11,4 +11,6 @@ namespace ballast::coordinator {
 
 std::vector<Finding> find_node_symptoms(const ClusterView& view);
 
+Finding finding_of_notice(const Notice& notice);
+
 }  // namespace ballast::coordinator

@@ -22,6 +22,7 @@ struct RollOptions {
     int spare = 0;                       // further failures that every partition must survive
     bool allow_unavailable = false;      // as in StopPolicy
     bool has_new_configuration = false;  // As in StopPolicy. It is not journaled.
+    bool allow_client_errors = false;    // The change goes on although client requests fail.
 
     bool operator==(const RollOptions&) const = default;
 };

@@ -35,6 +35,12 @@ std::int64_t configured_bytes(const document::Document& document, const char* ke
                : parse_integer(canonical_setting(found->second)).value_or(0);
 }
 
+// Whether a return to an earlier value could lose records, or let somebody in again.
+bool is_protective(std::string_view name) {
+    return !guard::setting_risk(name, {}, {}).empty() || name.contains("ssl.") ||
+           name.contains("sasl.") || name.contains("principal.builder") || name.contains("reauth");
+}
+
 }  // namespace
 
 const NodeView* choose_trial_broker(const ClusterView& view) {
@@ -75,6 +81,7 @@ void plan_trial(DocumentChange& change, const std::vector<SettingVerdict>& verdi
                 "{} can only be {} for all brokers at once, so no broker tries it first",
                 verdict.key, value ? "set" : "removed"));
         }
+        rollout.is_protective = rollout.is_protective || is_protective(name);
         // Nobody has consented to a way back that can lose records or block writes.
         if (guard::setting_risk(name, {}, {}).empty() &&
             (verdict.previous || !document::is_secret(name))) {

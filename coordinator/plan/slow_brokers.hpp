@@ -1,26 +1,29 @@
 // Finds the brokers whose disks hold up their clients, and says whether one can be stopped. Pure.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "coordinator/model/cluster_view.hpp"
+#include "coordinator/model/node_symptoms.hpp"
 #include "coordinator/plan/finding.hpp"
 
 namespace ballast::coordinator {
 
 inline constexpr const char* kBrokerSlow = "BROKER_SLOW";
 
-// Whether a test write has not returned for a while, or all recent ones were slow.
-bool has_sick_disk(const NodeView& node);
-
-// Describes a hung disk, or a disk and requests that are both far slower than the other brokers'.
-// It is empty for any other node, also if all brokers are slow together.
+// Describes a hung disk that holds up requests, or a disk and requests that are both far slower
+// than the other brokers'. It is empty for any other node, also if all brokers are slow together,
+// or if replication explains the load.
 std::string describe_slowness(const ClusterView& view, const NodeView& node);
 
 // Why the cluster cannot do without this broker; it is empty if it can. It judges the other
 // replicas and voters as `may_stop` does, but the broker's own state is no obstacle.
 std::string obstacle_to_removal(const ClusterView& view, const NodeView& node);
+
+// Names the topics whose replication factor would keep self-healing from stopping a slow broker.
+std::optional<Notice> find_obstacles_to_healing(const ClusterView& view);
 
 // DISK_HUNG, BROKER_SLOW or DISK_SLOW, with the way out.
 std::vector<Finding> find_slow_disks(const ClusterView& view, const NodeView& node);

@@ -11,6 +11,7 @@
 
 #include "common/base/plural.hpp"
 #include "coordinator/model/node_symptoms.hpp"
+#include "coordinator/plan/client_errors.hpp"
 #include "coordinator/plan/disk_findings.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evenness.hpp"
@@ -443,6 +444,7 @@ Health judge(const ClusterView& view, const PlannedRestarts& planned) {
     for (const auto& ensemble : ensembles_of(view)) {
         add_ensemble(view, ensemble, found);
     }
+    add_disconnected_voters(view, found);
     add_lost_votes(view, found);
     add_partitions(view, found);
     std::ranges::move(find_unevenness(view), std::back_inserter(found));
@@ -463,15 +465,8 @@ Health judge(const ClusterView& view, const PlannedRestarts& planned) {
                  .nodes = {node.name}});
         }
     }
-    for (const auto& notice : view.notices) {
-        found.push_back({.code = notice.code,
-                         .severity = notice.is_critical ? Severity::critical
-                                     : notice.degrades  ? Severity::warning
-                                                        : Severity::info,
-                         .message = notice.message,
-                         .next_step = notice.next_step,
-                         .nodes = notice.nodes});
-    }
+    std::ranges::transform(view.notices, std::back_inserter(found), finding_of_notice);
+    std::ranges::move(find_client_errors(view), std::back_inserter(found));
     excuse_planned(planned, found);
     Health health{
         .findings = tell_planned(view, planned),
@@ -479,8 +474,12 @@ Health judge(const ClusterView& view, const PlannedRestarts& planned) {
     for (const auto severity :
          {Severity::critical, Severity::warning, Severity::unknown, Severity::info}) {
         std::ranges::copy_if(found, std::back_inserter(health.findings),
-                             [&](const Finding& finding) { return finding.severity == severity; });
+                             [&](const Finding& finding) {
+                                 return finding.severity == severity && !finding.application;
+                             });
     }
+    std::ranges::copy_if(found, std::back_inserter(health.findings),
+                         [](const Finding& finding) { return finding.application.has_value(); });
     health.verdict = verdict_of(health.findings);
     for (auto& finding : health.findings) {
         finding.blocks_restart = finding.blocks_restart && health.restart_blocked();

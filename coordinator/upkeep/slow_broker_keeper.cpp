@@ -65,13 +65,16 @@ std::optional<std::chrono::milliseconds> healing_time(const std::string& text) {
 boost::asio::awaitable<void> keep_slow_brokers_out(SlowBrokerParts parts) {
     constexpr std::chrono::seconds kSlowBrokerPeriod{1};
     constexpr std::chrono::seconds kCatchUpLimit{2};
+    constexpr std::chrono::seconds kObstaclesPeriod{30};
     const auto& upkeep = parts.upkeep;
     boost::asio::steady_timer pause(co_await boost::asio::this_coro::executor);
     SlowBrokerWatch watch;
     std::string obeyed;  // the ID of the last command that an agent took
-    for (;;) {
+    std::optional<Notice> obstacles;
+    for (auto next_survey = upkeep.clock.steady();;) {
         SlowBrokerTimes times;
-        if (std::ranges::any_of(upkeep.views.view().nodes, has_sick_disk)) {
+        const bool surveys = upkeep.clock.steady() >= next_survey;
+        if (surveys || std::ranges::any_of(upkeep.views.view().nodes, has_sick_disk)) {
             if (const auto document = co_await run_blocking(
                     upkeep.disk, [&] { return upkeep.platform.document(); })) {
                 times = {.stop_after = healing_time(document->stop_slow_broker_after),
@@ -82,6 +85,10 @@ boost::asio::awaitable<void> keep_slow_brokers_out(SlowBrokerParts parts) {
             co_await upkeep.views.catch_up(kCatchUpLimit);
         }
         const auto& view = upkeep.views.view();
+        if (surveys) {
+            next_survey = upkeep.clock.steady() + kObstaclesPeriod;
+            obstacles = times.stop_after ? find_obstacles_to_healing(view) : std::nullopt;
+        }
         auto step = decide_slow_brokers(watch, view, parts.book, times);
         const auto decided = upkeep.clock.steady();
         if (const auto& order = step.order;
@@ -102,6 +109,9 @@ boost::asio::awaitable<void> keep_slow_brokers_out(SlowBrokerParts parts) {
                 std::ranges::find(step.notices, std::vector{order->node}, &Notice::nodes)
                     ->message += "; the last attempt failed: " + (ran ? sent : ran).error().message;
             }
+        }
+        if (obstacles) {
+            step.notices.push_back(*obstacles);
         }
         upkeep.set_notices(std::move(step.notices));
         pause.expires_after(kSlowBrokerPeriod);

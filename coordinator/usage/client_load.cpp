@@ -4,7 +4,6 @@
 #include <json/value.h>
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 #include <tuple>
 
@@ -13,67 +12,6 @@
 
 namespace ballast::coordinator {
 namespace {
-
-// Takes the value at the start of `rest`, and the comma after it. JMX quotes a value that has
-// special characters.
-std::string take_bean_value(std::string_view& rest) {
-    std::string value;
-    const bool is_quoted = rest.starts_with('"');
-    std::size_t at = is_quoted ? 1 : 0;
-    for (; at < rest.size() && rest[at] != (is_quoted ? '"' : ','); ++at) {
-        if (is_quoted && rest[at] == '\\' && at + 1 < rest.size()) {
-            ++at;
-            value += rest[at] == 'n' ? '\n' : rest[at];
-        } else {
-            value += rest[at];
-        }
-    }
-    rest.remove_prefix(std::min(rest.size(), at + (is_quoted ? 2 : 1)));
-    return value;
-}
-
-// Kafka percent-encodes the names of users, but not client IDs.
-std::string decode_user_tag(std::string_view tag) {
-    std::string user;
-    for (std::size_t at = 0; at < tag.size(); ++at) {
-        const auto digits = tag.substr(at + 1, 2);
-        unsigned char byte = 0;
-        if (tag[at] == '%' && digits.size() == 2 &&
-            std::from_chars(digits.begin(), digits.end(), byte, 16).ptr == digits.end()) {
-            user += static_cast<char>(byte);
-            at += 2;
-        } else {
-            user += tag[at];
-        }
-    }
-    return user;
-}
-
-ClientName client_of_bean(std::string_view bean) {
-    constexpr std::size_t kLongestName = 512;
-    ClientName name;
-    auto rest = bean.substr(bean.find(':') + 1);
-    for (auto equals = rest.find('='); equals != std::string_view::npos; equals = rest.find('=')) {
-        const auto key = rest.substr(0, equals);
-        rest.remove_prefix(equals + 1);
-        auto value = take_bean_value(rest);
-        if (key == "user") {
-            name.user = decode_user_tag(value);
-        } else if (key == "client-id") {
-            name.client_id = std::move(value);
-        }
-    }
-    // A client chooses its ID, which may have 32 KiB. The cut leaves whole UTF-8 characters.
-    for (auto* const text : {&name.user, &name.client_id}) {
-        if (auto end = kLongestName; text->size() > end) {
-            while (end > 0 && (static_cast<unsigned char>((*text)[end]) & 0xC0U) == 0x80U) {
-                --end;
-            }
-            *text = text->substr(0, end) + "...";
-        }
-    }
-    return name;
-}
 
 bool is_metered(const kafka::ClientQuota& quota) {
     return std::ranges::any_of(kClientMeters, [&](const ClientMeter& meter) {
@@ -146,7 +84,7 @@ Result<std::string> add_client_page(std::string_view text, std::size_t meter,
             const double rate = attribute["value"].isNumeric() ? attribute["value"].asDouble() : 0;
             if (attribute["name"] == kClientMeters.at(meter).attribute && std::isfinite(rate) &&
                 rate > 0) {
-                reading[client_of_bean(name)].at(meter) += rate;
+                reading[agent_api::client_of_bean(name)].at(meter) += rate;
             }
         }
     }
@@ -228,6 +166,13 @@ void ClientTally::add(const std::string& broker, const Result<ClientReading>& re
     }
 }
 
+void ClientTally::add_throttled(const std::vector<agent_api::ThrottledClient>& clients) {
+    for (const auto& client : clients) {
+        auto& worst = throttled_[grouped_name({client.user, client.client_id}, by_)];
+        worst = client.delay > worst.delay ? client : worst;
+    }
+}
+
 Result<ClientLoad> ClientTally::load(const QuotaFacts& facts,
                                      const kafka::AlterClientQuotas& temporary) const {
     ClientLoad load;
@@ -249,8 +194,15 @@ Result<ClientLoad> ClientTally::load(const QuotaFacts& facts,
                     "no broker could be read" +
                         (load.warnings.empty() ? "" : "; " + load.warnings.front()));
     }
+    for (const auto& [name, client] : throttled_) {
+        averages.try_emplace(name);  // A long delay can leave it without any request.
+    }
     for (const auto& [name, rates] : averages) {
-        load.rows.push_back({.name = name, .rates = rates});
+        auto& row = load.rows.emplace_back(name, rates);
+        if (const auto throttled = throttled_.find(name); throttled != throttled_.end()) {
+            row.throttle = throttled->second.delay;
+            row.throttled_by = throttled->second.quota;
+        }
     }
     for (std::size_t meter = 0; meter < kClientMeters.size(); ++meter) {
         load.is_measured.at(meter) = has_quota_for(kClientMeters.at(meter), facts, temporary) ||

@@ -14,6 +14,7 @@
 #include <string_view>
 #include <vector>
 
+#include "common/agent_api/client_errors.hpp"
 #include "common/base/result.hpp"
 #include "common/kafka/client_quotas.hpp"
 
@@ -36,13 +37,7 @@ inline constexpr std::array kClientMeters{
     ClientMeter{"consumer_byte_rate", "Fetch", "byte-rate", "bytes_out"},
     ClientMeter{"request_percentage", "Request", "request-time", "request_percent"}};
 
-// A member is empty if the broker does not report it.
-struct ClientName {
-    std::string user;
-    std::string client_id;
-    auto operator<=>(const ClientName&) const = default;
-};
-
+using agent_api::ClientName;
 using ClientRates = std::array<double, kClientMeters.size()>;
 using ClientReading = std::map<ClientName, ClientRates>;
 
@@ -76,6 +71,8 @@ std::vector<std::chrono::seconds> client_reading_times(std::chrono::seconds dura
 struct ClientRow {
     ClientName name;
     ClientRates rates{};
+    std::chrono::milliseconds throttle{0};  // the longest average delay on any broker
+    std::string throttled_by = {};          // that quota
 };
 
 struct ClientLoad {
@@ -94,6 +91,7 @@ class ClientTally {
     explicit ClientTally(ClientsBy by) : by_(by) {}
 
     void add(const std::string& broker, const Result<ClientReading>& reading);
+    void add_throttled(const std::vector<agent_api::ThrottledClient>& clients);
     // Errors: unreachable, if no broker was read.
     Result<ClientLoad> load(const QuotaFacts& facts,
                             const kafka::AlterClientQuotas& temporary) const;
@@ -107,6 +105,7 @@ class ClientTally {
 
     ClientsBy by_;
     std::map<std::string, Broker> brokers_;
+    std::map<ClientName, agent_api::ThrottledClient> throttled_;
     std::size_t entries_ = 0;
     bool is_cut_ = false;
 };

@@ -14,6 +14,7 @@
 #include "coordinator/agents/broker_channel.hpp"
 #include "coordinator/guard/requests.hpp"
 #include "coordinator/inventory/temporary_quota.hpp"
+#include "coordinator/plan/client_errors.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/generations.hpp"
 
@@ -83,6 +84,12 @@ class ClientLoadKeeper {
             co_await read_brokers([&](const std::string& broker, const Result<ClientReading>& one) {
                 tally.add(broker, one);
             });
+            const auto view = parts_.view();
+            for (const auto& node : view->nodes) {
+                if (const auto* const clients = client_errors_of(*view, node)) {
+                    tally.add_throttled(clients->throttled);
+                }
+            }
         }
         co_return tally.load(facts, quota);
     }

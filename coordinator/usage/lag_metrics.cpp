@@ -41,9 +41,8 @@ std::string group_series(const std::vector<const GroupLag*>& groups) {
     LagFamily stalled{
         "ballast_consumergroup_stalled_seconds",
         "Time for which a member has not advanced in a partition with unread records"};
-    LagFamily uncommitted{
-        "ballast_consumergroup_uncommitted_partitions",
-        "Assigned partitions with records and no commit, which the lag in records omits"};
+    LagFamily uncommitted{"ballast_consumergroup_uncommitted_partitions",
+                          "Partitions with records and no commit, which the lag in records omits"};
     for (const auto* const group : groups) {
         const SeriesLabels labels{{"consumergroup", group->name}};
         members.add(labels, static_cast<std::int64_t>(group->members));

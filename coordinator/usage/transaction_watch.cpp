@@ -8,6 +8,17 @@
 #include "coordinator/plan/finding.hpp"
 
 namespace ballast::coordinator {
+namespace {
+
+constexpr std::string_view kAbortAdvice =
+    "run `ballast kafka transactions find-hanging --broker-id {1}`. Abort only what it lists, with "
+    "`ballast kafka transactions abort --topic TOPIC --partition N --start-offset OFFSET`, which "
+    "discards the records of that transaction";
+constexpr std::string_view kAgentlessAbortAdvice =
+    "run Kafka's `kafka-transactions.sh find-hanging --topic {0}`, and then `abort` only for what "
+    "that lists, which discards the transaction's records";
+
+}  // namespace
 
 std::vector<PartitionTransactions> TransactionWatch::choose(const PartitionTable& table) {
     const auto count = table.partitions();
@@ -60,6 +71,7 @@ std::vector<PartitionTransactions> TransactionWatch::take_offsets(
             held_.erase(known);
         } else {
             known->second.seen = now;
+            known->second.leader = partition.leader;
             if (!known->second.is_described) {
                 stuck.emplace_back(known->second.since, &partition);
             }
@@ -106,7 +118,7 @@ void TransactionWatch::take_loads(std::span<const TransactionLoad> loads, Steady
     }
 }
 
-std::vector<Notice> TransactionWatch::notices(SteadyTime now) const {
+std::vector<Notice> TransactionWatch::notices(SteadyTime now, bool has_agents) const {
     std::vector<Notice> found;
     for (const auto& [broker, load] : loads_) {
         if (now - load.since >= std::chrono::minutes{1} + load.allowance) {
@@ -127,10 +139,14 @@ std::vector<Notice> TransactionWatch::notices(SteadyTime now) const {
     }
     NamedPartitions late;
     std::string topic;
+    std::int32_t leader = 0;
+    std::set<std::string> leaders;
     for (const auto& [place, held] : held_) {
         if (late_after_ && !held.has_ended && held.seen - held.since > *late_after_) {
+            leader = topic.empty() ? held.leader : leader;
             topic = topic.empty() ? place.first : topic;
             late.add(fmt::format("{}-{}", place.first, place.second));
+            leaders.insert(fmt::format("kafka-{}", held.leader));
         }
     }
     if (late.count > 0) {
@@ -141,17 +157,16 @@ std::vector<Notice> TransactionWatch::notices(SteadyTime now) const {
                  "read_committed consumers cannot read past it",
                  words(late)),
              .next_step = fmt::format(
-                 "run Kafka's `kafka-transactions.sh find-hanging --topic {}`, and then `abort` "
-                 "only for what that lists, which discards the transaction's records",
-                 topic),
-             .degrades = true});
+                 fmt::runtime(has_agents ? kAbortAdvice : kAgentlessAbortAdvice), topic, leader),
+             .degrades = true,
+             .nodes = {leaders.begin(), leaders.end()},
+             .partitions = std::move(late.names)});
     }
     return found;
 }
 
 void read_transactions(AskedBrokers& brokers, std::vector<PartitionTransactions> chosen,
                        const Clock& clock, TransactionWatch& watch) {
-    watch.take_loads(find_transaction_loads(brokers), clock.steady());
     read_stable_offsets(brokers, chosen);
     auto stuck = watch.take_offsets(chosen, clock.steady());
     stuck.resize(describe_transactions(brokers, stuck, clock, std::chrono::seconds{2}));

@@ -1,5 +1,6 @@
-// Finds late transactions and failed transaction coordinators through Kafka's protocol, for a
-// cluster whose gauges cannot be read. Pure, except for read_transactions().
+// Finds late transactions and failed transaction coordinators through Kafka's protocol. With
+// agents, it only examines the brokers whose gauges suspect a late transaction. Pure, except for
+// read_transactions().
 #pragma once
 
 #include <map>
@@ -30,7 +31,7 @@ class TransactionWatch {
     bool has_open_transactions() const { return !held_.empty(); }
     void set_late_after(std::chrono::milliseconds age) { late_after_ = age; }
 
-    std::vector<Notice> notices(SteadyTime now) const;
+    std::vector<Notice> notices(SteadyTime now, bool has_agents = false) const;
 
   private:
     using Place = std::pair<std::string, std::int32_t>;
@@ -38,6 +39,7 @@ class TransactionWatch {
         std::int64_t stable_offset = 0;
         SteadyTime since;  // The transaction began then or earlier.
         SteadyTime seen;   // It was still open then.
+        std::int32_t leader = -1;
         bool is_described = false;
         bool has_ended = false;  // Only its marker has not been replicated.
     };

@@ -6,6 +6,7 @@
 #include <string>
 #include <unordered_map>
 #include <vector>
+#include "coordinator/model/cluster_view.hpp"
 #include "coordinator/usage/client_load.hpp"
 #include "coordinator/usage/lag_tracker.hpp"
 

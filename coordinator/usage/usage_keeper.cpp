@@ -5,14 +5,19 @@
 #include <boost/asio/this_coro.hpp>
 #include <boost/asio/use_awaitable.hpp>
 #include <cstdlib>
+#include <set>
 #include "coordinator/admin/admin_cluster.hpp"
 #include "coordinator/admin/groups/group_reader.hpp"
 #include "coordinator/agents/topic_traffic.hpp"
+#include "coordinator/model/node_symptoms.hpp"
+#include "coordinator/plan/client_errors.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/partition_counts.hpp"
 #include "coordinator/usage/borrowed_agents.hpp"
+#include "coordinator/usage/group_findings.hpp"
 #include "coordinator/usage/lag_metrics.hpp"
 #include "coordinator/usage/log_tails.hpp"
+#include "coordinator/usage/loss_watch.hpp"
 #include "coordinator/usage/read_findings.hpp"
 #include "coordinator/usage/transaction_watch.hpp"
 
@@ -32,8 +37,37 @@ net::awaitable<void> pause_after(SteadyTime::duration took) {
     return pause_for(std::clamp<SteadyTime::duration>(4 * took, 15s, 2min));
 }
 
-LagReading read_lag(GroupReader& reader, LagTracker& tracker, const Clock& clock) {
+Rebalances rebalances_in(const ClusterView& view) {
+    Rebalances found;
+    for (const auto& node : view.nodes) {
+        if (const auto* const clients = client_errors_of(view, node)) {
+            for (const auto& group : clients->rebalancing) {
+                const auto [known, is_new] = found.try_emplace(group.group, group);
+                known->second = group.quiet < known->second.quiet ? group : known->second;
+            }
+        }
+    }
+    return found;
+}
+
+std::optional<SteadyTime> last_out_of_range(const ClusterView& view) {
+    std::optional<SteadyTime> last;
+    for (const auto& node : view.nodes) {
+        if (const auto* const clients = client_errors_of(view, node)) {
+            for (const auto& error : clients->errors) {
+                if (error.error == "OFFSET_OUT_OF_RANGE") {
+                    last = std::max(last, std::optional(view.now - error.quiet));
+                }
+            }
+        }
+    }
+    return last;
+}
+
+LagReading read_lag(GroupReader& reader, LagTracker& tracker, LossWatch& losses,
+                    const ClusterView& view, const Clock& clock) {
     constexpr std::size_t kMostGroups = 10'000;
+    reader.list_whole_topics();
     const auto groups = reader.list({}, {}, kMostGroups);
     LagReading reading;
     if (!groups) {
@@ -45,8 +79,11 @@ LagReading read_lag(GroupReader& reader, LagTracker& tracker, const Clock& clock
     if (reader.next()) {
         reading.warnings.emplace_back("only the first 10,000 consumer groups by name are measured");
     }
-    reading.groups =
-        tracker.update(*groups, clock.steady(), make_tail_reader(reader.brokers(), clock));
+    reading.groups = tracker.update(*groups, clock.steady(),
+                                    make_tail_reader(reader.brokers(), clock), rebalances_in(view));
+    losses.update(*groups, {.now = clock.steady(),
+                            .is_complete = reading.warnings.empty(),
+                            .out_of_range = last_out_of_range(view)});
     reading.metrics = lag_metrics(*groups, reading.groups);
     return reading;
 }
@@ -133,12 +170,13 @@ std::vector<ReadFailure> directory_failures(const std::map<std::int32_t, DiskUse
 }  // namespace
 
 net::awaitable<void> keep_lag(boost::asio::io_context& loop, const GateParts& parts, Usage& usage,
-                              std::function<void(std::vector<Notice>)> set_notices) {
+                              UpkeepParts upkeep) {
     if (is_lag_turned_off(*parts.view())) {
         usage.lag = {.warnings = {"reading the consumer lag is turned off"}, .is_turned_off = true};
         co_return;
     }
     LagTracker tracker;
+    LossWatch losses;
     LastingFailures lasting;
     TransactionWatch transactions;
     const bool has_agents = !parts.view()->agentless;
@@ -149,7 +187,8 @@ net::awaitable<void> keep_lag(boost::asio::io_context& loop, const GateParts& pa
         const auto began = parts.clock.steady();
         LagReading reading;
         std::vector<ReadFailure> failures;
-        // With agents, Kafka's gauges show late transactions at no cost.
+        const auto view = parts.view();
+        // With agents, keep_late_transactions() does this.
         auto watched = has_agents ? std::vector<PartitionTransactions>()
                                   : transactions.choose(parts.view()->kafka.partitions);
         const auto done = co_await parts.administer([&](AdminCluster cluster) {
@@ -157,9 +196,11 @@ net::awaitable<void> keep_lag(boost::asio::io_context& loop, const GateParts& pa
                 cluster.agents = borrow_agents(loop, parts.agent);
             }
             GroupReader reader(broker_agents(cluster), 5s);
-            reading = read_lag(reader, tracker, parts.clock);
+            reading = read_lag(reader, tracker, losses, *view, parts.clock);
             failures = reader.failures();
             if (!has_agents) {
+                transactions.take_loads(find_transaction_loads(reader.brokers()),
+                                        parts.clock.steady());
                 read_transactions(reader.brokers(), std::move(watched), parts.clock, transactions);
             }
             return std::string();
@@ -172,11 +213,50 @@ net::awaitable<void> keep_lag(boost::asio::io_context& loop, const GateParts& pa
         usage.lag = std::move(reading);
         auto notices = lasting.update(failures, *parts.view(), began);
         for (const auto& more : {transactions.notices(parts.clock.steady()), usage.topic_notices,
-                                 stalled_group_notices(usage.lag.groups)}) {
+                                 stalled_group_notices(usage.lag.groups),
+                                 unassigned_partition_notices(usage.lag.groups),
+                                 losses.notices(parts.clock.steady())}) {
             notices.insert(notices.end(), more.begin(), more.end());
         }
-        set_notices(std::move(notices));
+        upkeep.set_notices(std::move(notices));
+        for (const auto& event : losses.take_events()) {
+            upkeep.tell(event);
+        }
         co_await pause_after(usage.lag.took);
+    }
+}
+
+net::awaitable<void> keep_late_transactions(boost::asio::io_context& loop, const GateParts& parts,
+                                            std::function<void(std::vector<Notice>)> set_notices) {
+    std::optional<TransactionWatch> watch;
+    for (;;) {
+        co_await pause_for(watch ? 10s : 1s);
+        const auto view = parts.view();
+        std::set<std::int32_t> suspects;
+        for (const auto* const node : nodes_of(*view, Role::kafka)) {
+            if (is_fresh(*view, node->heard) &&
+                find_symptom(*node, agent_api::kTransactionLate) != nullptr) {
+                suspects.insert(node->id);
+            }
+        }
+        if (suspects.empty()) {
+            if (std::exchange(watch, std::nullopt)) {
+                set_notices({});
+            }
+            continue;
+        }
+        auto chosen = (watch ? *watch : watch.emplace()).choose(view->kafka.partitions);
+        std::erase_if(chosen, [&](const auto& one) { return !suspects.contains(one.leader); });
+        (void)co_await parts.administer([&](AdminCluster cluster) {
+            cluster.agents = borrow_agents(loop, parts.agent);
+            AskedBrokers brokers(broker_agents(cluster), 5s);
+            (void)brokers.ask_each<void>(brokers.all(), [](auto& broker, auto limit) {
+                return broker.exchange.negotiate(limit);
+            });
+            read_transactions(brokers, std::move(chosen), parts.clock, *watch);
+            return std::string();
+        });
+        set_notices(watch->notices(parts.clock.steady(), true));
     }
 }
 

@@ -164,6 +164,7 @@ function findingItem(finding, open) {
     element("div", {},
       element("p", {}, element("span", { class: "code" }, finding.code), " ",
         element("span", { class: "quiet" }, finding.severity, follows ? ", as a result" : ""), " ",
+        finding.about_application ? element("span", { class: "tag" }, "applications") : "",
         finding.blocks_restart ? element("span", { class: "tag" }, "blocks restarts") : ""),
       element("p", {}, ...withCode(finding.message)),
       finding.next_step ? element("p", { class: "next" }, element("strong", {}, "Next step: "), ...withCode(finding.next_step)) : "",

@@ -117,11 +117,11 @@ groups:
           summary: A broker has stopped compacting or replicating ({{ $labels.code }})
           description: Run `ballast health` to see the broker and Kafka's error.
       - alert: KafkaLimitNear
-        expr: ballast_cluster_findings{code=~"CONNECTIONS_NEAR_LIMIT|OPEN_FILES_NEAR_LIMIT|TOO_MANY_MEMORY_MAPS|PRODUCER_IDS_GROWING|GC_PAUSES_LONG", severity!="info"} > 0
+        expr: ballast_cluster_findings{code=~"CONNECTIONS_NEAR_LIMIT|OPEN_FILES_NEAR_LIMIT|TOO_MANY_MEMORY_MAPS|PRODUCER_IDS_GROWING|GC_PAUSES_LONG|CPU_THROTTLED|CPU_PRESSURE", severity!="info"} > 0
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: A broker is running out of connections, files or memory ({{ $labels.code }})
+          summary: A broker is running out of connections, files, memory or CPU ({{ $labels.code }})
           description: Run `ballast health` to see the limit and what uses it up.
       - alert: KafkaListenerCertificateExpiring
         expr: ballast_cluster_findings{code=~"LISTENER_CERTIFICATE_EXPIRING", severity!="info"} > 0
@@ -270,7 +270,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: The consumer group {{ $labels.consumergroup }} has not advanced for {{ $value | humanizeDuration }}
-          description: A member has unread records but commits no new offset. Run `ballast group describe` to find it.
+          description: Its consumers have unread records but commit no new offset. Run `ballast health` to see the partition and the offset.
       - alert: KafkaConsumerGroupBehind
         expr: ballast_consumergroup_lag_seconds > 900 and max_over_time(kafka_consumergroup_members[1h]) > 0
         for: 5m

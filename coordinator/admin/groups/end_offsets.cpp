@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <iterator>
 #include <set>
+#include <tuple>
 
 #include "common/kafka/broker_questions.hpp"
 #include "coordinator/admin/groups/group_questions.hpp"
@@ -131,11 +132,50 @@ void add_ends(const Offsets& ends, std::vector<Group>& groups) {
     }
 }
 
-std::vector<Offsets> find_offsets(AskedBrokers& brokers, const std::vector<Group>& groups,
-                                  const std::vector<std::int64_t>& which,
-                                  std::vector<std::string>& gaps,
-                                  std::vector<ReadFailure>* failures) {
-    const auto metadata = read_topics(brokers, topics_of(groups));
+void add_other_partitions(const kafka::Metadata& metadata, std::vector<Group>& groups,
+                          std::size_t most) {
+    std::map<std::string_view, std::int32_t> counts;
+    for (const auto& topic : metadata.topics) {
+        counts[topic.name] = static_cast<std::int32_t>(topic.partitions.size());
+    }
+    const auto place = [](const GroupPartition& one) { return std::tie(one.topic, one.partition); };
+    for (const bool has_members : {true, false}) {
+        for (auto& group : groups) {
+            if (group.members.empty() == has_members) {
+                continue;
+            }
+            auto& known = group.partitions;
+            std::vector<GroupPartition> others;
+            for (auto one = known.begin(); one != known.end();) {
+                const auto& topic = one->topic;
+                const auto described = counts.find(topic);
+                const auto count = described == counts.end() ? 0 : described->second;
+                for (std::int32_t number = 0; number < count && most > 0; ++number) {
+                    if (one != known.end() && place(*one) == std::tie(topic, number)) {
+                        ++one;
+                    } else {
+                        others.push_back({.topic = topic, .partition = number});
+                        --most;
+                    }
+                }
+                one = std::find_if(one, known.end(),
+                                   [&](const auto& next) { return next.topic != topic; });
+            }
+            if (!others.empty()) {
+                known.insert(known.end(), others.begin(), others.end());
+                std::ranges::sort(known, {}, place);
+            }
+        }
+    }
+}
+
+namespace {
+
+std::vector<Offsets> ask_leaders(AskedBrokers& brokers, const std::vector<Group>& groups,
+                                 const Result<kafka::Metadata>& metadata,
+                                 const std::vector<std::int64_t>& which,
+                                 std::vector<std::string>& gaps,
+                                 std::vector<ReadFailure>* failures) {
     if (!metadata) {
         gaps.push_back("cannot read any log end offsets: " + metadata.error().message);
         return std::vector<Offsets>(which.size());
@@ -172,13 +212,28 @@ std::vector<Offsets> find_offsets(AskedBrokers& brokers, const std::vector<Group
     return found;
 }
 
+}  // namespace
+
+std::vector<Offsets> find_offsets(AskedBrokers& brokers, const std::vector<Group>& groups,
+                                  const std::vector<std::int64_t>& which,
+                                  std::vector<std::string>& gaps,
+                                  std::vector<ReadFailure>* failures) {
+    return ask_leaders(brokers, groups, read_topics(brokers, topics_of(groups)), which, gaps,
+                       failures);
+}
+
 void find_ends(AskedBrokers& brokers, std::vector<Group>& groups, std::vector<std::string>& gaps,
-               std::vector<ReadFailure>* failures) {
-    if (partitions_of(groups).empty()) {
+               std::vector<ReadFailure>* failures, bool whole_topics) {
+    const auto topics = topics_of(groups);
+    if (topics.empty()) {
         return;
     }
-    const auto found = find_offsets(brokers, groups, {kafka::kLatestOffset, kafka::kEarliestOffset},
-                                    gaps, failures);
+    const auto metadata = read_topics(brokers, topics);
+    if (metadata && whole_topics) {
+        add_other_partitions(*metadata, groups);
+    }
+    const auto found = ask_leaders(brokers, groups, metadata,
+                                   {kafka::kLatestOffset, kafka::kEarliestOffset}, gaps, failures);
     const auto& ends = found.front();
     // A topic that is gone is no gap: its commits stay for days.
     const auto lacking = std::ranges::find_if(ends, [](const auto& end) {

@@ -23,6 +23,10 @@ using Offsets = std::map<std::pair<std::string, std::int32_t>, Result<std::int64
 // Which leader knows the ends of which partitions; those without one go to `ends`. Pure.
 std::map<std::int32_t, std::vector<kafka::TopicPartitions>> partitions_by_leader(
     const std::vector<Group>& groups, const kafka::Metadata& metadata, Offsets& ends);
+// Adds the partitions that a group has neither assigned nor committed, of the topics that it reads.
+// It adds at most `most`, first to the groups that have members. Pure.
+void add_other_partitions(const kafka::Metadata& metadata, std::vector<Group>& groups,
+                          std::size_t most = 200'000);
 // Pure.
 void add_ends(const Offsets& ends, std::vector<Group>& groups);
 // Pure.
@@ -36,9 +40,9 @@ std::vector<Offsets> find_offsets(AskedBrokers& brokers, const std::vector<Group
                                   const std::vector<std::int64_t>& which,
                                   std::vector<std::string>& gaps,
                                   std::vector<ReadFailure>* failures = nullptr);
-// Adds the log end and log start offsets.
+// Adds the log end and log start offsets, and with `whole_topics` the other partitions too.
 void find_ends(AskedBrokers& brokers, std::vector<Group>& groups, std::vector<std::string>& gaps,
-               std::vector<ReadFailure>* failures = nullptr);
+               std::vector<ReadFailure>* failures = nullptr, bool whole_topics = false);
 // From the first broker that answers.
 Result<kafka::Metadata> read_topics(AskedBrokers& brokers, const std::vector<std::string>& names);
 

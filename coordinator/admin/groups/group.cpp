@@ -53,6 +53,11 @@ bool awaits_first_commit(const GroupPartition& partition) {
            partition.end.value_or(0) > partition.start.value_or(0);
 }
 
+bool is_unread(const GroupPartition& partition) {
+    return partition.problem.empty() && !partition.committed && partition.member.empty() &&
+           partition.end.value_or(0) > partition.start.value_or(0);
+}
+
 bool has_missed_records(const GroupPartition& partition) {
     return partition.committed &&
            partition.start.value_or(0) - *partition.committed > kMostTrailingMarkers;
@@ -81,7 +86,7 @@ Lag lag_of(const Group& group) {
         if (lag.unknown) {
             return lag;
         }
-        sum.more = sum.more || awaits_first_commit(partition);
+        sum.more = sum.more || awaits_first_commit(partition) || is_unread(partition);
         if (lag.records) {
             // What one partition lacks is not taken off the others.
             sum.records = sum.records.value_or(0) + std::max<std::int64_t>(*lag.records, 0);

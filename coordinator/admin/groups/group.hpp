@@ -44,6 +44,8 @@ inline constexpr std::int64_t kMostTrailingMarkers = 16;
 
 // Whether it has a member and records, but no committed offset.
 bool awaits_first_commit(const GroupPartition& partition);
+// Whether it has records, but neither a member nor a committed offset.
+bool is_unread(const GroupPartition& partition);
 // Whether retention has deleted more unread offsets than transaction markers can explain.
 bool has_missed_records(const GroupPartition& partition);
 
@@ -51,7 +53,7 @@ bool has_missed_records(const GroupPartition& partition);
 struct Lag {
     std::optional<std::int64_t> records;  // none: nothing was committed, or
     bool unknown = false;                 // not known
-    bool more = false;  // perhaps: somebody reads a partition with records, and commits none
+    bool more = false;  // perhaps: a partition has records, but no committed offset
     bool operator==(const Lag&) const = default;
 };
 // Records that were deleted before the group read them do not count.

@@ -87,7 +87,8 @@ Json::Value group_json(const Group& group, const GroupPartitionPage& page) {
     for (const auto& partition : group.partitions) {
         if (std::tie(partition.topic, partition.partition) <=
                 std::tie(page.after_topic, page.after_partition) ||
-            (page.lag_above && !may_be_above(lag_of(partition), *page.lag_above))) {
+            (page.lag_above && !may_be_above(lag_of(partition), *page.lag_above) &&
+             !is_unread(partition))) {
             continue;
         }
         if (last != nullptr && out["partitions"].size() >= page.most) {

@@ -215,7 +215,7 @@ Result<std::vector<Group>> GroupReader::list(const std::vector<std::string>& sta
     }
     std::ranges::sort(groups, {}, &Group::name);
     if (reads_log_offsets_) {
-        find_ends(brokers_, groups, gaps_, &failures_);
+        find_ends(brokers_, groups, gaps_, &failures_, lists_whole_topics_);
     }
     return groups;
 }
@@ -301,7 +301,7 @@ Result<Group> GroupReader::locate(const std::string& name) {
         std::vector<Group> found;
         found.push_back(
             make_group(std::move(group), answers[i]->offsets.front(), coordinators[i]->agent.name));
-        find_ends(brokers_, found, gaps_);
+        find_ends(brokers_, found, gaps_, nullptr, lists_whole_topics_);
         return std::move(found.front());
     }
     if (coordinators.empty() && gaps_.empty()) {

@@ -34,6 +34,8 @@ class GroupReader {
                                     std::size_t most = std::numeric_limits<std::size_t>::max());
     // list() then returns only committed offsets, without a lag.
     void skip_log_offsets() { reads_log_offsets_ = false; }
+    // A group then has all partitions of its topics, also those without a member and an offset.
+    void list_whole_topics() { lists_whole_topics_ = true; }
     // The `after` that continues the last list, if more groups remain.
     const std::optional<std::string>& next() const { return next_; }
     // Errors also: not_found; unreachable where its coordinator does not answer, or there is none.
@@ -62,6 +64,7 @@ class GroupReader {
     kafka::Topic offsets_;  // __consumer_offsets, as it was read last
     std::optional<std::string> next_;
     bool reads_log_offsets_ = true;
+    bool lists_whole_topics_ = false;
 
     Result<AskedBrokers::List> find_coordinators();
     // A broker must have answered before.

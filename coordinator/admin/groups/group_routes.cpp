@@ -56,6 +56,7 @@ Result<AdminAnswer> get_groups(const AdminCluster& cluster, const AdminRequest& 
     const auto after = query.contains("after") ? std::optional(query.at("after")) : std::nullopt;
     const auto most = coordinator::integer_or(request.http, "limit", kGroupsPerPage);
     GroupReader reader(broker_agents(cluster), kGroupLimit);
+    reader.list_whole_topics();
     TRY(const auto groups, reader.list(states, after, static_cast<std::size_t>(most)));
     const auto lag_above = requested_lag(request.http);
     AdminAnswer answer;
@@ -115,6 +116,7 @@ Result<AdminAnswer> get_group(const AdminCluster& cluster, const AdminRequest& r
         page.after_partition = last->partitions.front();
     }
     GroupReader reader(broker_agents(cluster), kGroupLimit);
+    reader.list_whole_topics();
     TRY(const auto group, reader.describe(coordinator::text_of(request.http, "group")));
     AdminAnswer answer{.body = group_json(group, page)};
     add_late_transactions(reader.brokers(), answer.body["partitions"]);

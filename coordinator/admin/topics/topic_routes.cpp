@@ -19,6 +19,7 @@
 #include "coordinator/admin/topics/inventory_routes.hpp"
 #include "coordinator/admin/topics/producer_routes.hpp"
 #include "coordinator/admin/topics/refusals.hpp"
+#include "coordinator/admin/topics/streams_readers.hpp"
 #include "coordinator/admin/topics/topic_json.hpp"
 #include "coordinator/admin/topics/truncation_routes.hpp"
 #include "coordinator/state/helm_release.hpp"
@@ -242,6 +243,10 @@ Result<AdminAnswer> alter_or_plan(const AdminCluster& cluster, const AdminReques
         }
     }
     add_effects(answer.body, effects);
+    if (const auto warning = change.adds_partitions() ? warn_of_streams_readers(cluster, name) : "";
+        !warning.empty()) {
+        answer.body["warnings"].append(warning);
+    }
     if (harm) {
         answer.body["warnings"].append("this is an internal topic: " + harm->result);
     }

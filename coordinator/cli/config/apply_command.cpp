@@ -12,6 +12,7 @@
 #include "common/cluster/role_keys.hpp"
 #include "common/document/members.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
+#include "coordinator/cli/config/apply_options.hpp"
 #include "coordinator/cli/config/declaration_apply.hpp"
 #include "coordinator/cli/config/document_edit.hpp"
 #include "coordinator/cli/config/document_file.hpp"
@@ -286,35 +287,13 @@ int run_apply_command(const Reader& read, const ClusterChoice& choice, Terminal&
     return run_apply({.document = document_choice(read),
                       .reason = read.text("reason").value_or(""),
                       .allow_unavailable = read.flag("allow-unavailable"),
+                      .allow_client_errors = read.flag("allow-client-errors"),
                       .supersede = read.flag("supersede"),
                       .dry_run = read.flag("dry-run"),
                       .wait = read_wait(read),
                       .confirm = read_confirm_flags(read),
                       .deadline = read_deadline(read)},
                      choice, terminal);
-}
-
-ArgumentSpec one_document() {
-    return {.value = value(ValueKind::file, "FILE"),
-            .help =
-                "A cluster configuration, such as cluster.yaml, or - for standard input (default: "
-                "the current configuration)",
-            .required = false};
-}
-
-// As kubectl has it.
-OptionSpec file_option() {
-    return {.letter = 'f',
-            .name = "file",
-            .value = value(ValueKind::file, "FILE"),
-            .help = "The same as the FILE argument"};
-}
-
-OptionSpec set_option() {
-    return {.name = "set",
-            .value = value(ValueKind::text, "KEY=VALUE"),
-            .help = "Change one key; an empty VALUE restores its default",
-            .repeatable = true};
 }
 
 CommandSpec diff_spec() {
@@ -339,15 +318,6 @@ CommandSpec diff_spec() {
                 {4, "a change cannot be applied to the running cluster, or the file is outdated"}}};
 }
 
-// For who changed a copy: somebody else may have changed the cluster meanwhile.
-OptionSpec against_option() {
-    return {.name = "against",
-            .value = integer("N", 1, kMaxRevision),
-            .help =
-                "Apply only if N is the current revision (default: refuse if FILE would overwrite "
-                "changes made since the revision in its first line)"};
-}
-
 CommandSpec apply_spec() {
     CommandSpec command{
         .path = "apply",
@@ -355,7 +325,8 @@ CommandSpec apply_spec() {
         .summary = "Apply a configuration to a running cluster",
         .text =
             "Shows the changes and applies them. Settings that Kafka can change dynamically need "
-            "no restart. One broker tries them first, and they are taken back if it crashes. Nodes "
+            "no restart. One broker tries them first, and they are taken back if it crashes or "
+            "fails its clients. Nodes "
             "that are down get the new configuration at once, so this command also repairs a "
             "cluster. "
             "For other changes, one broker restarts first, and the other affected "
@@ -379,6 +350,7 @@ CommandSpec apply_spec() {
                      .value = flag(),
                      .help = "Also restart brokers with partitions that can never spare a replica, "
                              "or raise min.insync.replicas above the replicas in sync"},
+                    allow_client_errors_option(),
                     {.name = "supersede",
                      .value = flag(),
                      .help = "Replace an operation that has no restart in progress"},
@@ -466,6 +438,9 @@ int run_apply(const ApplyOptions& options, const ClusterChoice& choice, Terminal
     request["kind"] = "apply";
     request["reason"] = options.reason;
     request["allow_unavailable"] = options.allow_unavailable;
+    if (options.allow_client_errors) {  // An older coordinator refuses the member.
+        request["allow_client_errors"] = true;
+    }
     request["supersede"] = options.supersede;
     // The operation waits only for ACLs that the coordinator has stored.
     if (question->adds_authorizer) {

@@ -23,6 +23,7 @@ struct ApplyOptions {
     DocumentChoice document;
     std::string reason;
     bool allow_unavailable = false;
+    bool allow_client_errors = false;
     bool supersede = false;
     bool dry_run = false;
     bool wait = false;

@@ -19,6 +19,12 @@ CommandSpec with_confirm_options(CommandSpec command) {
     return command;
 }
 
+OptionSpec allow_client_errors_option() {
+    return {.name = "allow-client-errors",
+            .value = flag(),
+            .help = "Continue even if the change makes client requests fail on the first broker"};
+}
+
 ConfirmFlags read_confirm_flags(const Reader& read) {
     return {.yes = read.flag("yes"), .allow_less_security = read.flag("allow-less-security")};
 }

@@ -18,6 +18,7 @@ struct ConfirmFlags {
 // Appends --allow-less-security and --yes (-y) to the options of a command.
 CommandSpec with_confirm_options(CommandSpec command);
 ConfirmFlags read_confirm_flags(const Reader& read);
+OptionSpec allow_client_errors_option();
 
 // Only its flag confirms weaker security. A possible loss of records can also be confirmed at a
 // prompt. Errors: refused; the message names the flags that confirm the change.

@@ -62,6 +62,9 @@ int run_drift_reset(const Reader& read, const ClusterChoice& choice, Terminal& t
     const auto post = [&](Json::Value request) {
         request["kind"] = "reset-dynamic";
         request["keys"] = text_array(read.all_arguments());
+        if (read.flag("allow-client-errors")) {
+            request["allow_client_errors"] = true;
+        }
         request["reason"] = read.text("reason").value_or("");
         return begin_operation(*coordinator, request, terminal);
     };
@@ -89,7 +92,8 @@ CommandSpec drift_reset_spec() {
                         .help = "A setting that `ballast drift` lists",
                         .required = true,
                         .many = true}},
-         .options = {operation_reason(), wait_by_default(), wait_timeout(), result_output()},
+         .options = {operation_reason(), allow_client_errors_option(), wait_by_default(),
+                     wait_timeout(), result_output()},
          .examples = {{"ballast drift reset log.cleaner.dedupe.buffer.size",
                        "Take back a value that crashes the brokers"}},
          .exit_codes = {{0, "the values were removed"},

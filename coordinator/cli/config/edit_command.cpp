@@ -123,6 +123,7 @@ int run_edit(const Reader& read, const ClusterChoice& choice, Terminal& terminal
     } else {
         code = run_apply({.document = {.file = file, .set = {}, .is_edited_copy = true},
                           .reason = read.text("reason").value_or(""),
+                          .allow_client_errors = read.flag("allow-client-errors"),
                           .wait = read_wait(read),
                           .confirm = read_confirm_flags(read),
                           // The time in the editor does not count.
@@ -148,7 +149,8 @@ CommandSpec edit_spec() {
             "Opens the current configuration in $VISUAL, $EDITOR or `editor`, and applies the "
             "saved file like `ballast apply`. If that fails, your edits are kept in a file and "
             "its path is printed.",
-        .options = {operation_reason(), wait_for_end(), wait_timeout(), result_output()},
+        .options = {operation_reason(), allow_client_errors_option(), wait_for_end(),
+                    wait_timeout(), result_output()},
         .examples = {{"ballast edit --wait", "Edit, apply, and follow the progress"}},
         .exit_codes = {
             {0, "the operation has started, or nothing was changed; with --wait, it is done"},

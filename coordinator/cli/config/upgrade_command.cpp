@@ -35,6 +35,7 @@ int apply_upgrade_step(const std::string& assignment, const Reader& read,
                        std::string_view when_done = {}) {
     const ApplyOptions options{.document = {.file = {}, .set = {assignment}},
                                .reason = read.text("reason").value_or(""),
+                               .allow_client_errors = read.flag("allow-client-errors"),
                                .dry_run = read.flag("dry-run"),
                                .wait = read_wait(read),
                                .deadline = read_deadline(read)};
@@ -89,7 +90,9 @@ int run_upgrade_revert(const Reader& read, const ClusterChoice& choice, Terminal
 }
 
 std::vector<OptionSpec> upgrade_options() {
-    return {operation_reason(), dry_run(), wait_for_end(), wait_timeout(), result_output()};
+    return {operation_reason(), allow_client_errors_option(),
+            dry_run(),          wait_for_end(),
+            wait_timeout(),     result_output()};
 }
 
 std::vector<ExitCodeSpec> upgrade_codes() {

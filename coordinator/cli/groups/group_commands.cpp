@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <limits>
+#include <utility>
 
 #include "common/base/clock.hpp"
 #include "common/base/display_width.hpp"
@@ -40,12 +41,29 @@ AdminCall call_with_lag_filter(const char* path, const Reader& read) {
     return call;
 }
 
+Result<Json::Value> keep_stalled(Json::Value list) {
+    for (const auto& group : std::exchange(list["groups"], Json::arrayValue)) {
+        if (!group.isMember("stalled")) {
+            return fail(ErrorKind::unreachable,
+                        "it is not known which groups are stalled, because no coordinator of this "
+                        "version has measured their lag yet; see `ballast status`");
+        }
+        if (group["stalled"].asBool()) {
+            list["groups"].append(group);
+        }
+    }
+    return list;
+}
+
 int run_group_list(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     auto call = call_with_lag_filter("/v1/groups", read);
     if (const auto states = read.texts("state"); !states.empty()) {
         call.query["state"] = join(states, ",");
     }
-    const auto list = call_all_pages(choice, call, {"groups"});
+    auto list = call_all_pages(choice, call, {"groups"});
+    if (list && read.flag("stalled")) {
+        list = keep_stalled(*std::move(list));
+    }
     if (!list) {
         return report_error(terminal, list.error());
     }
@@ -182,9 +200,11 @@ CommandSpec group_list_spec() {
             "LAG is the consumer lag: the number of records past the group's committed offsets, "
             "summed over all its partitions. Deleted records do not count. A dash means that the "
             "group has no committed offsets. "
-            "A plus sign means that it reads a partition for which it has no committed offset. "
+            "A plus sign means that a partition of its topics has records but no committed offset. "
             "'unknown' means that a partition has no leader or that its leader did not respond. "
-            "TYPE is the group protocol: classic, consumer, share or streams.",
+            "TYPE is the group protocol: classic, consumer, share or streams. STALLED is the time "
+            "for which its consumers have not advanced in a partition with unread records, from "
+            "five minutes on.",
         .options = {{.name = "state",
                      .value = choice(
                          "STATE", {"Stable", "Empty", "PreparingRebalance", "CompletingRebalance",
@@ -192,6 +212,7 @@ CommandSpec group_list_spec() {
                      .help = "Show only groups in this state; can be repeated",
                      .repeatable = true},
                     lag_above("Show only groups whose lag is above N or unknown"),
+                    {.name = "stalled", .value = flag(), .help = "Show only stalled groups"},
                     output({"table", "json", "yaml"})},
         .examples = {{"ballast group list", "List all groups"},
                      {"ballast group list --state Empty --lag-above 0",
@@ -204,8 +225,8 @@ CommandSpec group_describe_spec() {
             .run = run_group_describe,
             .summary = "Show a consumer group's members, offsets and lag",
             .text =
-                "The table has a row for each partition that the group reads or has a committed "
-                "offset for, and a row for each member that has no partitions. A dash means that "
+                "The table has a row for each partition of the topics that the group reads or has "
+                "offsets for, and a row for each member that has no partitions. A dash means that "
                 "no offset was committed. For a share group, CURRENT-OFFSET is the start offset, "
                 "and a partition has a row for each member that reads it.",
             .arguments = {{.value = value(ValueKind::group, "GROUP"),

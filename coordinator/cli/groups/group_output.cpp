@@ -8,6 +8,7 @@
 
 #include "common/base/display_width.hpp"
 #include "common/base/plural.hpp"
+#include "common/base/units.hpp"
 #include "coordinator/cli/output/table.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
 #include "coordinator/cli/topics/producers_command.hpp"
@@ -27,8 +28,12 @@ std::string total_lag(const Json::Value& group) {
 
 // What both commands say of a group.
 Answer::Members summary(const Json::Value& group) {
-    return pick_members(
-        group, {"name", "state", "protocol_type", "coordinator", "lag", "lag_known", "type"});
+    return pick_members(group, {"name", "state", "protocol_type", "coordinator", "lag", "lag_known",
+                                "type", "stalled", "stalled_seconds", "rebalance_reason"});
+}
+
+std::string stalled_for(const Json::Value& entry) {
+    return format_duration(std::chrono::seconds{entry["stalled_seconds"].asInt64()});
 }
 
 std::string head_line(const Json::Value& group, const Terminal& terminal) {
@@ -49,6 +54,16 @@ std::string note_of(const Json::Value& partition) {
                            late["start_offset"].asInt64());
     }
     const auto& committed = partition["current_offset"];
+    if (partition["stalled_seconds"].isIntegral()) {
+        return "stalled for " + stalled_for(partition);
+    }
+    if (const auto waiting =
+            partition["log_end_offset"].asInt64() - partition["log_start_offset"].asInt64();
+        committed.isNull() && partition["member"] == "" && partition["problem"] == "" &&
+        waiting > 0) {
+        return fmt::format("no member and no committed offset: {} unread",
+                           counted(waiting, "record"));
+    }
     const auto deleted = partition["log_start_offset"].asInt64() - committed.asInt64();
     if (!committed.isNull() && deleted > 0) {
         return fmt::format("committed offset is below the log start: {} deleted unread",
@@ -89,15 +104,18 @@ std::string render_groups(const Json::Value& list, OutputFormat format, const Te
                  {.title = "MEMBERS", .right = true},
                  {.title = "LAG", .right = true},
                  {.title = "COORDINATOR"},
-                 {.title = "TYPE"}});
+                 {.title = "TYPE"},
+                 {.title = "STALLED"}});
     for (const auto& group : list["groups"]) {
-        table.add({{group["name"].asString()},
-                   {group["state"].asString()},
-                   {or_dash(group["protocol_type"])},
-                   {number_cell(group["members"])},
-                   {total_lag(group)},
-                   {group["coordinator"].asString()},
-                   {group["type"].asString()}});
+        table.add(
+            {{group["name"].asString()},
+             {group["state"].asString()},
+             {or_dash(group["protocol_type"])},
+             {number_cell(group["members"])},
+             {total_lag(group)},
+             {group["coordinator"].asString()},
+             {group["type"].asString()},
+             group["stalled"].asBool() ? Cell{stalled_for(group), Colour::yellow} : Cell{"-"}});
     }
     return table.render(terminal);
 }
@@ -114,7 +132,7 @@ std::string render_group(const Json::Value& group, bool idle_members, OutputForm
             "partitions", pick_from_each(group["partitions"],
                                          {"topic", "partition", "current_offset", "log_end_offset",
                                           "lag", "member", "problem", "members", "log_start_offset",
-                                          "late_transaction"}));
+                                          "late_transaction", "stalled_seconds"}));
         return structured_text(std::move(answer), format);
     }
     std::map<std::string, Json::Value> members;
@@ -165,6 +183,9 @@ std::string render_group(const Json::Value& group, bool idle_members, OutputForm
             add_member(member, with_instance, row);
             table.add(std::move(row));
         }
+    }
+    if (const auto reason = group["rebalance_reason"].asString(); !reason.empty()) {
+        advice += fmt::format("the group keeps rebalancing: {}\n", printable(reason));
     }
     return head_line(group, terminal) + table.render(terminal) + advice;
 }

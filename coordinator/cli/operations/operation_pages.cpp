@@ -137,7 +137,8 @@ std::string operation_line(const Json::Value& operation, const Terminal& termina
     return fmt::format("{}: {}{}{}{}{}{}\n", id, terminal.paint(state_colour(state), state),
                        message.empty() ? "" : " (" + message + ")", step.empty() ? "" : ", " + step,
                        progress_of(operation), time_left(operation), felt(operation)) +
-           next_step(id, state);
+           // That message has its own next steps.
+           (operation["code"] == "CLIENT_ERRORS" ? "" : next_step(id, state));
 }
 
 std::string operation_page(const Json::Value& operation, const Terminal& terminal) {

@@ -240,7 +240,8 @@ CommandSpec acl_missing_spec() {
             "The command lists the client requests that would be denied if "
             "allowEveryoneIfNoAclFound were false. The brokers log every request for the duration "
             "of --for. The first ACL on a resource denies all other clients, so --allow creates "
-            "the ACLs for all observed clients together.",
+            "the ACLs for all observed clients together. Requests that were denied are shown as "
+            "warnings.",
         .options = {{.name = "for",
                      .value = duration("TIME", 1, 86'400),
                      .fallback = "30s",

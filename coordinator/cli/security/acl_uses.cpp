@@ -2,6 +2,7 @@
 
 #include <optional>
 
+#include "common/agent_api/client_errors.hpp"
 #include "common/base/text.hpp"
 
 namespace ballast::cli {
@@ -34,7 +35,13 @@ std::string upper_snake(std::string_view camel) {
 }  // namespace
 
 void AclUses::add(std::string_view message) {
-    if (const auto super_user = between(message, "principal = ", " is a super user")) {
+    constexpr std::size_t kMostDenied = 20;
+    if (const auto denial = agent_api::parse_rejection(message)) {
+        if (!denial->principal.empty() && denied_.size() < kMostDenied) {
+            denied_.insert(denial->principal + " " + denial->operation + " on " + denial->resource +
+                           " " + denial->name);
+        }
+    } else if (const auto super_user = between(message, "principal = ", " is a super user")) {
         super_users_.emplace(*super_user);
     } else if (message.starts_with("No acl found") && message.ends_with("authorized = true")) {
         const auto kind = between(message, "resourceType=", ", name=");

@@ -11,6 +11,7 @@
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/frame/interrupt_wait.hpp"
 #include "coordinator/cli/logs/log_stream.hpp"
+#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/security/acl_uses.hpp"
 
 namespace ballast::cli {
@@ -65,6 +66,14 @@ Result<std::vector<kafka::Acl>> missing_acls(std::chrono::milliseconds time,
         [&](std::size_t, const LogLine& line) { uses.add(line.message); });
     for (const auto& log : read) {
         TRY_VOID(log);
+    }
+    for (const auto& denial : uses.denied()) {
+        print_warning(terminal, "denied: " + denial);
+    }
+    if (!uses.denied().empty()) {
+        print_warning(
+            terminal,
+            "--allow grants none of these; use `ballast acl allow` where that is intended");
     }
     return uses.missing();
 }

@@ -74,6 +74,11 @@ int run_quota_set(const Reader& read, const ClusterChoice& choice, Terminal& ter
     }
     auto body = quota_change_json(*request);
     body["dry_run"] = options.dry_run;
+    for (const auto* const type : {"user", "client", "ip"}) {
+        if (body[type].isNull()) {  // The API warns about a null, which a script sends by mistake.
+            body.removeMember(type);
+        }
+    }
     const auto done = call_admin(choice, {.method = "POST", .path = "/v1/quotas", .body = body});
     if (!done) {
         return report_error(terminal, done.error());
@@ -110,7 +115,9 @@ CommandSpec quota_set_spec() {
         .summary = "Set or remove client quotas",
         .text =
             "Quotas take effect immediately, and each broker enforces them separately. A client "
-            "that exceeds a quota is throttled and loses no records. QUOTA is producer_byte_rate "
+            "that exceeds a quota is throttled: its requests are delayed, and a producer gives up "
+            "on the records that wait for longer than its delivery.timeout.ms. QUOTA is "
+            "producer_byte_rate "
             "or consumer_byte_rate (bytes per second), request_percentage (percent of one thread) "
             "or controller_mutation_rate. With --ip, it is connection_creation_rate.",
         .arguments = {{.value = value(ValueKind::text, "QUOTA=VALUE"),

@@ -176,6 +176,9 @@ std::string findings_by_cause(const Json::Value& findings, const Terminal& termi
     std::vector<Json::ArrayIndex> causes;
     std::map<Json::ArrayIndex, std::string> consequences;
     for (Json::ArrayIndex i = 0; i < findings.size(); ++i) {
+        if (findings[i]["about_application"].asBool()) {
+            continue;
+        }
         const auto& link = findings[i]["caused_by"];
         const auto cause = link.isUInt() && link.asUInt() < findings.size() ? link.asUInt() : i;
         if (consequences.try_emplace(cause).second) {
@@ -195,6 +198,16 @@ std::string findings_by_cause(const Json::Value& findings, const Terminal& termi
     return out;
 }
 
+std::string application_findings(const Json::Value& findings, const Terminal& terminal) {
+    std::string out;
+    for (const auto& finding : findings) {
+        if (finding["about_application"].asBool()) {
+            out += "\n" + health_finding_lines(finding, "  ", terminal);
+        }
+    }
+    return out.empty() ? out : "\napplications (these do not change the verdict):\n" + out;
+}
+
 }  // namespace
 
 std::string text_member(const Json::Value& value, const char* name) {
@@ -203,9 +216,10 @@ std::string text_member(const Json::Value& value, const char* name) {
 
 std::string health_page(const Json::Value& health, const Terminal& terminal) {
     const auto verdict = text_member(health, "verdict");
-    return fmt::format("{}: {} ({})\n{}\n{}", text_member(health, "cluster"),
+    return fmt::format("{}: {} ({})\n{}{}\n{}", text_member(health, "cluster"),
                        terminal.paint(verdict_colour(verdict), verdict), facts_age(health),
-                       findings_by_cause(health["findings"], terminal), restart_line(health));
+                       findings_by_cause(health["findings"], terminal),
+                       application_findings(health["findings"], terminal), restart_line(health));
 }
 
 std::string top_page(const Json::Value& nodes, const Terminal& terminal) {

@@ -26,6 +26,15 @@ Cell byte_rate_cell(const Json::Value& rate) {
     return {bytes == 0 ? "0" : rounded_size(bytes) + "/s"};
 }
 
+Cell throttle_cell(const Json::Value& client) {
+    if (!client["throttled_by"].isString()) {
+        return {"-"};
+    }
+    return {fmt::format("{} ms by {}", client["throttle_ms"].asInt64(),
+                        client["throttled_by"].asString()),
+            Colour::yellow};
+}
+
 Error measurement_lost(const std::string& why) {
     return {ErrorKind::unreachable,
             fmt::format("the measurement was lost, because {}. The coordinator removes the "
@@ -132,7 +141,8 @@ std::string top_clients_page(const Json::Value& measurement, const Terminal& ter
             columns.push_back({title});
         }
     }
-    columns.insert(columns.end(), {{"IN", true}, {"OUT", true}, {"REQUEST-TIME", true}});
+    columns.insert(columns.end(),
+                   {{"IN", true}, {"OUT", true}, {"REQUEST-TIME", true}, {"THROTTLED"}});
     Table table(std::move(columns));
     for (const auto& client : clients) {
         std::vector<Cell> row;
@@ -142,7 +152,8 @@ std::string top_clients_page(const Json::Value& measurement, const Terminal& ter
         const auto& percent = client["request_percent"];
         row.insert(row.end(),
                    {byte_rate_cell(client["bytes_in"]), byte_rate_cell(client["bytes_out"]),
-                    Cell{percent.isNull() ? "-" : fmt::format("{:.1f}%", percent.asDouble())}});
+                    Cell{percent.isNull() ? "-" : fmt::format("{:.1f}%", percent.asDouble())},
+                    throttle_cell(client)});
         table.add(std::move(row));
     }
     const auto omitted = measurement["total"].asInt64() - std::int64_t{clients.size()};

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "agent/logs/log_parser.hpp"
+#include "agent/symptoms/client_history.hpp"
 #include "agent/symptoms/connections.hpp"
 #include "agent/symptoms/log_digest.hpp"
 #include "common/base/properties.hpp"
@@ -16,10 +17,12 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     const std::string_view text(reinterpret_cast<const char*>(data), size);
     LogParser parser("stdout");
     LogDigest digest;
+    ClientHistory clients;
     ballast::SteadyTime now{};
     for (const auto& entries : {parser.feed(text, {}), parser.finish({})}) {
         for (const auto& entry : entries) {
             digest.add(entry, now += std::chrono::seconds{10});
+            clients.add_log_message(entry.message, now);
         }
     }
     std::vector<ballast::agent_api::Symptom> found;
@@ -29,6 +32,13 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
             std::abort();
         }
     }
+    const auto rebalance = ballast::agent_api::parse_rebalance(text);
+    const auto rejection = ballast::agent_api::parse_rejection(text);
+    if ((rebalance && !ballast::is_valid_utf8(rebalance->group + rebalance->reason)) ||
+        (rejection && !ballast::is_valid_utf8(rejection->principal + rejection->name))) {
+        std::abort();
+    }
+    (void)ballast::agent_api::client_of_bean(text);
     const auto limits = read_connection_limits(ballast::parse_properties(text));
     ConnectionCounts counts;
     count_connections(text, limits, counts);

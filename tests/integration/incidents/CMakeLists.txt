@@ -1,4 +1,4 @@
-foreach(scenario kraft zookeeper reports busy busy_long)
+foreach(scenario kraft zookeeper reports applications busy busy_long)
   add_test(NAME incidents_test.${scenario}
     COMMAND ${own_network} ${CMAKE_CURRENT_SOURCE_DIR}/incidents_test ${scenario})
   set_tests_properties(incidents_test.${scenario} PROPERTIES LABELS "integration;slow" PROCESSORS 2

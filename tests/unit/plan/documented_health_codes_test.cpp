@@ -64,7 +64,8 @@ std::set<std::string> reported_health_codes() {
     collect_health_codes("coordinator/operations/stalls.cpp", CodeLiterals::assigned_to_code,
                          codes);
     const std::filesystem::path root = BALLAST_SOURCES;
-    for (const auto* directory : {"coordinator/platform/kubernetes", "coordinator/upkeep"}) {
+    for (const auto* directory :
+         {"coordinator/platform/kubernetes", "coordinator/upkeep", "coordinator/usage"}) {
         for (const auto& file : std::filesystem::directory_iterator(root / directory)) {
             collect_health_codes(file.path(), CodeLiterals::assigned_to_code, codes);
         }

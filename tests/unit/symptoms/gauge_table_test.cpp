@@ -51,12 +51,6 @@ TEST(GaugeTable, NoAdviceGivesTheHostThePidOfAPod) {
         ::testing::AllOf(HasSubstr("container runtime"), ::testing::Not(HasSubstr("4711"))));
 }
 
-Course late_with_lag(const std::function<double(double)>& lag) {
-    return [=](double at) {
-        return GaugeReading{.values = {{"", 1}}, .details = {{"orders-7", lag(at)}}};
-    };
-}
-
 Course collector(const std::string& name, double ms_per_second, double pause_ms) {
     return [=](double at) {
         return GaugeReading{.values = {{name, at * ms_per_second}},
@@ -71,12 +65,9 @@ TEST(GaugeTable, EachRuleTellsDistressFromOrdinaryWork) {
         {"share-coordinator", 0, constant(1), "critical SHARE_COORDINATOR_FAILED"},
         {"LogAppendRetry", 100, constant(3), ""},
         {"LogAppendRetry", 120, constant(3), "warning TRANSACTION_COORDINATOR_FAILED"},
-        {"LateTransactions", 10, late_with_lag([](double) { return 5; }), ""},
-        {"LateTransactions", 15, late_with_lag([](double at) { return 5 + at; }),
-         "warning TRANSACTION_LATE"},
-        // These transactions replay old records, and end.
-        {"LateTransactions", 600,
-         late_with_lag([](double at) { return 1 + static_cast<int>(at) % 15; }), ""},
+        // The coordinator decides whether it is more than that.
+        {"LateTransactions", 600, constant(1), "info TRANSACTION_LATE"},
+        {"ReplicaAlterLogDirs", 60, constant(1000), "info MOVING_BETWEEN_DISKS"},
         {"uncleanable", 0, constant(1), "warning COMPACTION_STOPPED"},
         {"LogCleaner,name=Dead", 10, constant(1), "warning THREAD_DEAD"},
         {"FetcherManager,name=Dead", 10, constant(1), "warning THREAD_DEAD"},
@@ -90,9 +81,6 @@ TEST(GaugeTable, EachRuleTellsDistressFromOrdinaryWork) {
         {"ProducerIdCount", 600, [](double at) { return constant(200'000 + at)(0); },
          "info PRODUCER_IDS_GROWING"},
         {"ProducerIdCount", 0, constant(500'000), "warning PRODUCER_IDS_GROWING"},
-        {"LateTransactions", 60,
-         [](double) { return GaugeReading{.values = {{"", 1}}, .lacks_details = true}; },
-         "warning TRANSACTION_LATE"},
         {"RequestHandlerAvg", 55, constant(0.01), ""},
         {"RequestHandlerAvg", 60, constant(0.01), "info THREADS_SATURATED"},
         {"NetworkProcessorAvg", 60, constant(0.5), ""},
@@ -113,6 +101,15 @@ TEST(GaugeTable, EachRuleTellsDistressFromOrdinaryWork) {
         }
         EXPECT_EQ(found, expected) << bean << " for " << seconds << " s";
     }
+}
+
+TEST(GaugeTable, WritesCompleteOnlyIfTheLastReadingHasSome) {
+    const GaugedBroker flowing("LocalTimeMs", 30, [](double at) { return constant(at, 2)(0); });
+    EXPECT_TRUE(flowing.histories.completes_writes(flowing.now));
+    EXPECT_FALSE(flowing.histories.completes_writes(flowing.now + 10s));
+    const GaugedBroker stalled("LocalTimeMs", 30,
+                               [](double at) { return constant(std::min(at, 25.0), 2)(0); });
+    EXPECT_FALSE(stalled.histories.completes_writes(stalled.now));
 }
 
 TEST(GaugeTable, AMissingOrOldGaugeIsUnknown) {

@@ -3,6 +3,8 @@
 
 #include <gmock/gmock.h>
 
+#include "coordinator/model/catch_up.hpp"
+#include "coordinator/plan/slow_brokers.hpp"
 #include "tests/unit/plan/sick_nodes.hpp"
 
 namespace ballast::coordinator::test {
@@ -36,6 +38,7 @@ struct SlowCluster {
             for (auto& one : view.nodes) {
                 one.heard = view.now;
             }
+            note_catch_up(view.nodes, view.kafka.partitions, view.now);
             step = decide_slow_brokers(watch, view, book, times);
         }
         return step;
@@ -114,6 +117,107 @@ TEST(SlowBrokerHealing, NeitherStopsNorKillsInDoubt) {
         EXPECT_FALSE(kill.order) << name;
         EXPECT_THAT(kill.notices.back().message, ::testing::HasSubstr("does not kill")) << name;
     }
+}
+
+// Its disk is saturated, or a sync waits on a file system that has no counters.
+const std::vector<std::function<void(NodeView&)>> kSicknesses{
+    [](NodeView& broker) { set_speed(broker, 900, 400); }, hang_disk};
+
+SlowCluster healthy_cluster() {
+    SlowCluster cluster;
+    for (auto& broker : cluster.view.nodes) {
+        set_speed(broker, 4, 1);
+    }
+    cluster.run(5);
+    return cluster;
+}
+
+TEST(SlowBrokerHealing, NeverStopsABrokerForCopyingReplicas) {
+    const auto reassign = [](SlowCluster& it, const std::vector<std::int32_t>& isr, int added) {
+        it.view.kafka.partitions =
+            quorum_of(3, 3, {{"orders", 1, {{{2, 0, 1}, isr}}, {added}}}).kafka.partitions;
+    };
+    const std::map<std::string, std::function<void(SlowCluster&)>> work{
+        {"after a network outage", [](auto& it) { it.set_isr({0, 1}); }},
+        {"after it was stopped for its slow disk",
+         [](auto& it) {
+             set_speed(it.sick(), 900, 400);
+             it.set_isr({0, 1});
+             it.run(1);
+             it.sick().state = "STARTING";
+             it.run(1);
+             it.sick().state = "SERVING";
+         }},
+        {"under a new coordinator",
+         [](auto& it) {
+             set_speed(it.sick(), 900, 400);
+             it.set_isr({0, 1});
+             it.sick().sync = NodeView().sync;
+         }},
+        {"the target of a reassignment", [&](auto& it) { reassign(it, {0, 1}, 2); }},
+        {"its source", [&](auto& it) { reassign(it, {2, 0}, 1); }},
+    };
+    for (const auto& [name, begin] : work) {
+        for (const auto& sicken : kSicknesses) {
+            auto cluster = healthy_cluster();
+            begin(cluster);
+            cluster.run(1);
+            sicken(cluster.sick());
+            const auto step = cluster.run(3600);
+            EXPECT_TRUE(!step.order && step.notices.empty()) << name;
+            EXPECT_NE(find_slow_disks(cluster.view, cluster.sick()).at(0).code, kBrokerSlow)
+                << name;
+            cluster.set_isr({2, 0, 1});
+            EXPECT_TRUE(cluster.run(90).order) << name << ": it stays slow without that work";
+        }
+    }
+}
+
+TEST(SlowBrokerHealing, StopsABrokerThatItsDiskHasPushedOutOfTheIsr) {
+    for (const auto& sicken : kSicknesses) {
+        auto cluster = healthy_cluster();
+        sicken(cluster.sick());
+        cluster.set_isr({0, 1});
+        EXPECT_TRUE(cluster.run(12).order);
+    }
+}
+
+TEST(SlowBrokerHealing, NeedsStalledRequestsForAHungDisk) {
+    SlowCluster cluster;
+    auto symptoms = *cluster.sick().symptoms;
+    symptoms.completes_writes = true;
+    cluster.sick().symptoms = std::make_shared<const agent_api::Symptoms>(symptoms);
+    EXPECT_FALSE(cluster.run(30).order);
+    EXPECT_EQ(find_slow_disks(cluster.view, cluster.sick()).at(0).severity, Severity::warning);
+    symptoms.completes_writes = false;
+    symptoms.found.push_back({.code = agent_api::kMovingBetweenDisks});
+    cluster.sick().symptoms = std::make_shared<const agent_api::Symptoms>(symptoms);
+    EXPECT_FALSE(cluster.run(600).order);
+    cluster.sick().ready = false;
+    EXPECT_TRUE(cluster.run(12).order);
+}
+
+TEST(SlowBrokerHealing, IgnoresPartitionsThatAreUnwritableAnyway) {
+    auto cluster = healthy_cluster();
+    EXPECT_FALSE(find_obstacles_to_healing(cluster.view));
+    cluster.view.kafka.partitions = quorum_of(3, 3,
+                                              {{"orders", 2, {{{2, 0, 1}, {2, 0, 1}}}},
+                                               {"pair", 2, {{{2, 0}, {2, 0}}}},
+                                               {"scratch", 1, {{{2}, {2}}}}})
+                                        .kafka.partitions;
+    EXPECT_THAT(find_obstacles_to_healing(cluster.view).value_or(Notice{}).message,
+                ::testing::HasSubstr("(pair, scratch)"));
+    set_speed(cluster.sick(), 900, 400);
+    EXPECT_FALSE(cluster.run(600).order) << "they are slow, but writable";
+    hang_disk(cluster.sick());
+    auto two_disks = *cluster.sick().symptoms;
+    two_disks.disks.push_back({.path = "/more"});
+    cluster.sick().symptoms = std::make_shared<const agent_api::Symptoms>(two_disks);
+    EXPECT_FALSE(cluster.run(600).order) << "they may be on the other disk";
+    hang_disk(cluster.sick());
+    EXPECT_THAT(find_slow_disks(cluster.view, cluster.sick()).at(0).next_step,
+                ::testing::ContainsRegex("ballast node stop.*2 partitions .*stay blocked"));
+    EXPECT_TRUE(cluster.run(12).order);
 }
 
 TEST(SlowBrokerHealing, LeavesABrokerThatIsStarting) {

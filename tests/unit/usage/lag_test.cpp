@@ -1,5 +1,6 @@
 // Lag in seconds, stalls, and the metrics made of them.
 #include <gmock/gmock.h>
+#include "coordinator/usage/group_findings.hpp"
 #include "coordinator/usage/lag_metrics.hpp"
 
 namespace ballast::coordinator {
@@ -63,7 +64,8 @@ TEST_F(TrackedLag, IsStalledOnlyWithAMemberAndUnreadRecords) {
     tracker.update({}, now += 15s);
     group.partitions[0].problem.clear();
     const auto notice = stalled_group_notices({after(1min, group)}).at(0);
-    EXPECT_THAT(notice.message, HasSubstr(R"("a\nb" has members)"));
+    EXPECT_THAT(notice.message,
+                HasSubstr(R"("a\nb" has unread records, but has been at offset 10)"));
     EXPECT_FALSE(notice.degrades);
     group.partitions[0].member.clear();
     group.state = "PreparingRebalance";

@@ -3,6 +3,7 @@ import type { VNode } from "preact";
 import { Action, type Change } from "../parts/action";
 import { post, remove, url, useResource } from "../parts/api";
 import { Chart } from "../parts/chart";
+import { FindingsAbout } from "../parts/findings";
 import { namesOf, numberOf } from "../parts/form";
 import { type Content, count, duration, Facts, Loaded, Notes, Section, toned } from "../parts/layout";
 import { link } from "../parts/route";
@@ -138,12 +139,13 @@ export function Group({ name }: { name: string }): VNode {
               </>
             }
           >
+            <FindingsAbout kind="groups" name={name} />
             <Facts
               of={{
                 State: group.state,
                 Protocol: group.type,
                 Coordinator: group.coordinator,
-                Lag: count(group.lag),
+                Lag: `${count(group.lag)}${group.lag === null || group.lag_known ? "" : "+"}`,
                 "Behind at least": duration(use?.lag_seconds),
                 "Last 5 minutes": use && trendOf(use),
               }}

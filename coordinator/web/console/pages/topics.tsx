@@ -10,6 +10,7 @@ import type {
 import type { VNode } from "preact";
 import { Action, type Change } from "../parts/action";
 import { member, post, remove, url, useResource } from "../parts/api";
+import { FindingsAbout } from "../parts/findings";
 import { type Field, numberOf, propertiesOf } from "../parts/form";
 import { bytes, type Content, count, Facts, Loaded, Notes, rate, Section, toned } from "../parts/layout";
 import { currentRoute, link, setQuery } from "../parts/route";
@@ -203,6 +204,7 @@ export function Topic({ name }: { name: string }): VNode {
               </>
             }
           >
+            <FindingsAbout kind="topics" name={name} />
             <Facts
               of={{
                 State: use && replication(use),

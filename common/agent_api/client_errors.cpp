@@ -1,0 +1,164 @@
+#include "common/agent_api/client_errors.hpp"
+
+#include <algorithm>
+#include <charconv>
+
+#include "common/base/text.hpp"
+#include "common/base/utf8.hpp"
+
+namespace ballast::agent_api {
+namespace {
+
+// Takes the value at the start of `rest`, and the comma after it. JMX quotes a value that has
+// special characters.
+std::string take_bean_value(std::string_view& rest) {
+    std::string value;
+    const bool is_quoted = rest.starts_with('"');
+    std::size_t at = is_quoted ? 1 : 0;
+    for (; at < rest.size() && rest[at] != (is_quoted ? '"' : ','); ++at) {
+        if (is_quoted && rest[at] == '\\' && at + 1 < rest.size()) {
+            ++at;
+            value += rest[at] == 'n' ? '\n' : rest[at];
+        } else {
+            value += rest[at];
+        }
+    }
+    rest.remove_prefix(std::min(rest.size(), at + (is_quoted ? 2 : 1)));
+    return value;
+}
+
+// Kafka percent-encodes the names of users, but not client IDs.
+std::string decode_user_tag(std::string_view tag) {
+    std::string user;
+    for (std::size_t at = 0; at < tag.size(); ++at) {
+        const auto digits = tag.substr(at + 1, 2);
+        unsigned char byte = 0;
+        if (tag[at] == '%' && digits.size() == 2 &&
+            std::from_chars(digits.begin(), digits.end(), byte, 16).ptr == digits.end()) {
+            user += static_cast<char>(byte);
+            at += 2;
+        } else {
+            user += tag[at];
+        }
+    }
+    return user;
+}
+
+// Returns the text before `end`, and leaves what follows it in `rest`.
+std::optional<std::string> take_until(std::string_view& rest, std::string_view end) {
+    constexpr std::size_t kLongestPart = 256;
+    const auto at = rest.find(end);
+    if (at == std::string_view::npos) {
+        return std::nullopt;
+    }
+    const auto part = valid_utf8(rest.substr(0, std::min(at, 2 * kLongestPart)));
+    rest.remove_prefix(at + end.size());
+    return std::string(utf8_prefix(part, kLongestPart));
+}
+
+// ZooKeeper's authorizer writes "IdempotentWrite", and KRaft's "IDEMPOTENT_WRITE".
+std::string as_constant(std::string_view word) {
+    std::string out;
+    for (const char c : word) {
+        const bool begins_word = !out.empty() && out.back() >= 'a' && c >= 'A' && c <= 'Z';
+        out += begins_word ? std::string{'_', c} : std::string{c};
+    }
+    return to_upper(out);
+}
+
+// "Principal = User:bob is Denied operation = WRITE from host = 10.0.0.7 on resource =
+// Topic:LITERAL:orders for request = Produce with ..."
+std::optional<Rejection> parse_denial(std::string_view rest) {
+    const auto principal = take_until(rest, " is Denied ");
+    if (!principal || !take_until(rest, "peration = ")) {
+        return std::nullopt;
+    }
+    const auto operation = take_until(rest, " from host = ");
+    const auto host = take_until(rest, " on resource = ");
+    const auto resource = take_until(rest, ":LITERAL:");
+    const auto name = take_until(rest, " for request = ");
+    if (!operation || !host || !resource || !name) {
+        return std::nullopt;
+    }
+    return Rejection{.host = *host,
+                     .principal = *principal,
+                     .operation = as_constant(*operation),
+                     .resource = as_constant(*resource),
+                     .name = *name};
+}
+
+}  // namespace
+
+ClientName client_of_bean(std::string_view bean) {
+    constexpr std::size_t kLongestName = 512;
+    ClientName name;
+    auto rest = bean.substr(bean.find(':') + 1);
+    for (auto equals = rest.find('='); equals != std::string_view::npos; equals = rest.find('=')) {
+        const auto key = rest.substr(0, equals);
+        rest.remove_prefix(equals + 1);
+        auto value = take_bean_value(rest);
+        if (key == "user") {
+            name.user = decode_user_tag(value);
+        } else if (key == "client-id") {
+            name.client_id = std::move(value);
+        }
+    }
+    // A client chooses its ID, which may have 32 KiB. The cut leaves whole UTF-8 characters.
+    for (auto* const text : {&name.user, &name.client_id}) {
+        if (auto end = kLongestName; text->size() > end) {
+            while (end > 0 && (static_cast<unsigned char>((*text)[end]) & 0xC0U) == 0x80U) {
+                --end;
+            }
+            *text = text->substr(0, end) + "...";
+        }
+    }
+    return name;
+}
+
+std::optional<Rejection> parse_rejection(std::string_view message) {
+    if (constexpr std::string_view kDenial = "Principal = "; message.starts_with(kDenial)) {
+        return parse_denial(message.substr(kDenial.size()));
+    }
+    // "[SocketServer ...] Failed authentication with name/10.0.0.7 (channelId=...) (why)"
+    if (!message.starts_with("[SocketServer ") || !take_until(message, "authentication with ") ||
+        !take_until(message, "/")) {
+        return std::nullopt;
+    }
+    const auto host = take_until(message, " (");
+    return host ? std::optional(Rejection{.host = *host}) : std::nullopt;
+}
+
+std::optional<Rebalancing> parse_rebalance(std::string_view message) {
+    constexpr std::size_t kLongestMessage = 4096;
+    if (!message.starts_with("[Group")) {
+        return std::nullopt;
+    }
+    const auto text = std::string(message.substr(0, kLongestMessage)) + "\n";
+    // "[GroupCoordinator ...] Preparing to rebalance group G in state S with ... (reason: R)"
+    if (std::string_view rest = text; take_until(rest, " Preparing to rebalance group ")) {
+        const auto group = take_until(rest, " in state ");
+        auto reason = take_until(rest, "(reason: ") ? take_until(rest, "\n") : std::nullopt;
+        if (!group || !reason) {
+            return std::nullopt;
+        }
+        reason->resize(reason->size() - (reason->ends_with(").")  ? 2
+                                         : reason->ends_with(')') ? 1
+                                                                  : 0));
+        return Rebalancing{*group, *reason};
+    }
+    // The newer protocols: "... [GroupId G] Member M left the consumer group."
+    std::string_view rest = text;
+    const auto group = take_until(rest, "[GroupId ") ? take_until(rest, "]") : std::nullopt;
+    if (!group || !(rest.contains(" fenced from the group") ||
+                    (rest.contains(" left the ") && rest.ends_with(" group.\n")))) {
+        return std::nullopt;
+    }
+    if (rest.starts_with('[')) {
+        (void)take_until(rest, "]");  // the member's ID
+    }
+    auto reason = std::string(trim(take_until(rest, "\n").value_or("")));
+    reason.resize(reason.size() - (reason.ends_with('.') ? 1 : 0));
+    return Rebalancing{*group, reason};
+}
+
+}  // namespace ballast::agent_api

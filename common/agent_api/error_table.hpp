@@ -1,0 +1,22 @@
+// What the errors mean that Kafka returns to clients. Pure.
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+
+namespace ballast::agent_api {
+
+enum class ErrorClass : std::uint8_t {
+    routine,    // It is a step of the protocol, or no application gets it. It is not even read.
+    transient,  // Restarts and rebalances cause it, so it matters only if it goes on for minutes.
+    retriable,  // A restart can cause it for a few seconds.
+    failure,    // Each one is a request that has failed for good.
+};
+
+// An error that the table does not know is a failure.
+ErrorClass classify_error(std::string_view request, std::string_view error);
+
+// Returns the next step, in which {node} stands for a broker and {topic} for a topic.
+std::string_view advice_for_error(std::string_view error);
+
+}  // namespace ballast::agent_api

@@ -1,0 +1,12 @@
+// Tells a broker that is catching up from one that its slow disk has pushed out of the ISRs. Pure.
+#pragma once
+
+#include "coordinator/model/cluster_view.hpp"
+
+namespace ballast::coordinator {
+
+// Updates `sync` and `caught_up` of each broker after a snapshot. A broker counts as pushed out
+// only if it was seen in sync, and its disk was already sick when it fell behind.
+void note_catch_up(std::vector<NodeView>& nodes, const PartitionTable& table, SteadyTime now);
+
+}  // namespace ballast::coordinator

@@ -1,0 +1,37 @@
+// Decides whether a change makes client requests fail that worked before. Pure.
+#pragma once
+
+#include <deque>
+#include <span>
+#include <string>
+
+#include "coordinator/operations/advance.hpp"
+
+namespace ballast::coordinator {
+
+inline constexpr const char* kClientErrors = "CLIENT_ERRORS";
+
+// Call this just before the first broker gets a change.
+void note_earlier_errors(Operation& operation, Attention& attention, const ClusterView& view);
+
+struct ClientVerdict {
+    enum class Outcome : std::uint8_t { watching, passed, failed };
+    Outcome outcome = Outcome::watching;
+    std::string failure = {};  // "Produce requests fail with INVALID_TIMESTAMP on kafka-1 (...)"
+};
+
+// Call this in every step of a dynamic change, with the brokers that have it. After a failure, it
+// halts the operation if the settings must not be taken back. A resume accepts the same errors.
+ClientVerdict judge_trial(Operation& operation, ClientWatch& watch, const Situation& now,
+                          std::span<const std::string> changed);
+
+// Judges the first broker of a rolling change that leads a partition. It returns true if the next
+// batch must not begin.
+bool waits_for_clients(Operation& operation, Attention& attention, const Situation& now,
+                       Step& step);
+
+// The errors for which recent operations were stopped, and that their changes may have caused.
+ErrorKeys find_suspect_errors(const std::deque<Operation>& operations, const ClusterView& view,
+                              WallTime now);
+
+}  // namespace ballast::coordinator
