@@ -30,6 +30,7 @@ void ClientHistory::note_rise(Risings& table, std::size_t most, const ErrorCount
         counter,
         Rising{.error = {counter.request, counter.error, counter.topic, counter.listener}});
     auto& [error, first, last, minutes] = entry->second;
+    error.rejection = counter.rejection;
     if (is_new || counts.at - last > kStreakEnds) {
         first = counts.at;
         error.since = counts.wall;
@@ -66,7 +67,7 @@ void ClientHistory::note_throttled(std::vector<agent_api::ThrottledClient> clien
 void ClientHistory::add(const ClientCounts& counts) {
     ++readings_;
     read_ = counts.at;
-    for (auto* const table : {&errors_, &topics_}) {
+    for (auto* const table : {&errors_, &topics_, &rejections_}) {
         std::erase_if(*table, [&](const auto& entry) {
             return counts.at - entry.second.last > agent_api::kErrorMemory;
         });
@@ -78,8 +79,14 @@ void ClientHistory::add(const ClientCounts& counts) {
         if (rise > 0 && counter.topic.empty()) {
             note_rise(errors_, kMostErrors, counter, rise, counts);
         } else if (rise > 0) {
-            note_rise(topics_, kMostTopics, counter, rise, counts);
+            note_rise(topics_, agent_api::kMostErrorDetails, counter, rise, counts);
         }
+    }
+    for (const auto& [who, count] : std::exchange(logged_, {})) {
+        const auto error = who.principal.empty() ? agent_api::kLoginFailed
+                                                 : who.resource + "_AUTHORIZATION_FAILED";
+        note_rise(rejections_, agent_api::kMostErrorDetails, {.error = error, .rejection = who},
+                  count, counts);
     }
     if (counts.throttled) {
         note_throttled(*counts.throttled, counts);
@@ -94,14 +101,28 @@ void ClientHistory::add_log_message(std::string_view message, SteadyTime now) {
         group = *std::move(latest);
         seen = now;
     }
-    auto rejection = agent_api::parse_rejection(message);
-    if (!rejection) {
-        return;
+    if (const auto who = agent_api::parse_rejection(message);
+        who && (logged_.size() < agent_api::kMostErrorDetails || logged_.contains(*who))) {
+        ++logged_[*who];
     }
-    rejections_[*std::move(rejection)] = now;
-    if (rejections_.size() > kMostRejections) {
-        rejections_.erase(std::ranges::min_element(rejections_, {},
-                                                   [](const auto& entry) { return entry.second; }));
+}
+
+std::vector<std::string> ClientHistory::topics_with_large_batches() const {
+    constexpr std::size_t kMostAsked = 5;
+    std::vector<std::string> topics;
+    for (const auto& [counter, rising] : topics_) {
+        if (counter.error == agent_api::kBatchTooLarge && topics.size() < kMostAsked &&
+            read_ - rising.last < kCountsStayValid) {
+            topics.push_back(counter.topic);
+        }
+    }
+    return topics;
+}
+
+void ClientHistory::set_batch_limit(const std::string& topic, std::optional<std::int64_t> bytes) {
+    if (const auto found = topics_.find({"Produce", agent_api::kBatchTooLarge, topic});
+        found != topics_.end()) {
+        found->second.error.limit = bytes;
     }
 }
 
@@ -110,7 +131,7 @@ std::optional<agent_api::ClientErrors> ClientHistory::report(SteadyTime now) con
         return std::nullopt;
     }
     agent_api::ClientErrors out{.reading = readings_};
-    for (const auto* const table : {&errors_, &topics_}) {
+    for (const auto* const table : {&errors_, &topics_, &rejections_}) {
         for (const auto& [counter, rising] : *table) {
             auto& error = out.errors.emplace_back(rising.error);
             error.lasted = whole_seconds(rising.last - rising.first);
@@ -122,11 +143,6 @@ std::optional<agent_api::ClientErrors> ClientHistory::report(SteadyTime now) con
     }
     for (const auto& [key, throttled] : throttled_) {
         out.throttled.push_back(throttled.client);
-    }
-    for (const auto& [rejection, seen] : rejections_) {
-        if (now - seen <= kStreakEnds) {
-            out.rejections.push_back(rejection);
-        }
     }
     std::vector<const decltype(groups_)::mapped_type*> groups;
     for (const auto& [name, entry] : groups_) {

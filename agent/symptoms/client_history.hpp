@@ -20,6 +20,7 @@ struct ErrorCounter {
     std::string error;
     std::string topic = {};
     std::string listener = {};
+    std::optional<agent_api::Rejection> rejection = {};
 
     auto operator<=>(const ErrorCounter&) const = default;
 };
@@ -36,14 +37,15 @@ struct ClientCounts {
 class ClientHistory {
   public:
     static constexpr std::size_t kMostErrors = 100;  // of request types and listeners
-    static constexpr std::size_t kMostTopics = 100;
     static constexpr std::size_t kMostThrottled = 50;
-    static constexpr std::size_t kMostRejections = 20;
     static constexpr std::size_t kMostGroups = 2000;
     static constexpr std::size_t kMostGroupsReported = 50;
 
     void add(const ClientCounts& counts);
     void add_log_message(std::string_view message, SteadyTime now);
+    // The first few that have just rejected a batch as too large, and their max.message.bytes.
+    std::vector<std::string> topics_with_large_batches() const;
+    void set_batch_limit(const std::string& topic, std::optional<std::int64_t> bytes);
     // There is none without a recent reading.
     std::optional<agent_api::ClientErrors> report(SteadyTime now) const;
 
@@ -65,7 +67,8 @@ class ClientHistory {
     Risings errors_;
     Risings topics_;
     std::map<std::tuple<std::string, std::string, std::string>, Throttled> throttled_;
-    std::map<agent_api::Rejection, SteadyTime> rejections_;
+    Risings rejections_;
+    std::map<agent_api::Rejection, std::int64_t> logged_;  // since the last reading
     std::map<std::string, std::pair<agent_api::Rebalancing, SteadyTime>> groups_;
 
     static void note_rise(Risings& table, std::size_t most, const ErrorCounter& counter,

@@ -129,7 +129,7 @@ awaitable<Result<void>> ClientReader::read_topics(TopicMeter& meter, ClientCount
         for (std::size_t i = 0; i < beans.size(); ++i) {
             const auto topic = tag_of(beans[i], "topic");
             if (rises[i] > 0 && (meter.rising.contains(topic) ||
-                                 meter.rising.size() < ClientHistory::kMostTopics)) {
+                                 meter.rising.size() < agent_api::kMostErrorDetails)) {
                 meter.rising[topic] = {beans[i], counts.at};
                 counts.rises[{"Produce", meter.error, topic}] += rises[i];
                 explained += rises[i];

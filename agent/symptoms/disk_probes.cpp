@@ -93,6 +93,7 @@ std::vector<agent_api::DiskTiming> DiskProbes::update(
         if (probe.running) {
             timing.waiting = std::chrono::floor<std::chrono::milliseconds>(now - probe.began);
             timing.is_busy = timing.waiting >= kProbePeriod && is_device_busy(probe, now);
+            timing.is_idle = !timing.is_busy && !probe.device_writes.empty();
         }
         if (probe.recent.size() == kRecentProbes) {
             timing.shortest = std::ranges::min(probe.recent);

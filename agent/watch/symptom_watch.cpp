@@ -17,6 +17,7 @@
 #include "agent/symptoms/disk_probes.hpp"
 #include "common/base/files.hpp"
 #include "common/base/properties.hpp"
+#include "common/base/text.hpp"
 #include "common/kafka/describe_configs.hpp"
 #include "common/kafka/exchange.hpp"
 #include "common/net/blocking.hpp"
@@ -64,30 +65,27 @@ std::vector<agent_api::Symptom> check_connections(const ConnectionLimits& limits
     return find_connection_limits(limits, counts);
 }
 
-// The limits can be changed while the broker runs. The connection is kept, because a broker that
-// has reached a new limit refuses another one.
-net::awaitable<Result<ConnectionLimits>> ask_connection_limits(
-    std::optional<kafka::Connection>* kept, NodeIdentity identity, std::vector<std::string> keys) {
+// The connection is kept, because a broker that has reached a new limit refuses another one.
+net::awaitable<Result<BrokerProperties>> ask_own_settings(std::optional<kafka::Connection>* kept,
+                                                          NodeIdentity identity,
+                                                          kafka::DescribeConfigs request) {
     constexpr std::chrono::seconds kLimit{2};
     auto connection = std::exchange(*kept, std::nullopt);
     if (!connection) {
         CO_TRY(connection, co_await log_in(BrokerLogin::of(identity), "ballast-agent", kLimit));
     }
-    const kafka::DescribeConfigs request{
-        .resources = {
-            {{kafka::ResourceType::broker, std::to_string(identity.id)}, std::move(keys)}}};
     CO_TRY(const auto answer, co_await connection->exchange().ask(
                                   kafka::ApiKey::describe_configs, encode_describe_configs(request),
                                   kafka::decode_describe_configs, {.time = kLimit}));
     *kept = std::move(connection);
     if (answer.size() != 1 || answer.front().error != 0) {
-        co_return fail(ErrorKind::refused, "the broker did not describe its connection limits");
+        co_return fail(ErrorKind::refused, "the broker did not describe the settings");
     }
     BrokerProperties settings;
     for (const auto& entry : answer.front().entries) {
         settings[entry.name] = entry.value.value_or("");
     }
-    co_return read_connection_limits(settings);
+    co_return settings;
 }
 
 }  // namespace
@@ -146,10 +144,24 @@ struct SymptomWatch::State : std::enable_shared_from_this<State> {
         const auto now = self->parts.clock.steady();
         if (now >= jvm->next_limits || !jvm->connection || !jvm->of_connections.empty()) {
             jvm->next_limits = now + kLimitsPeriod;
-            if (auto limits = co_await ask_connection_limits(&jvm->connection, identity,
-                                                             jvm->setup.limits.keys())) {
-                jvm->setup.limits = *std::move(limits);
+            kafka::DescribeConfigs request{
+                .resources = {{{kafka::ResourceType::broker, std::to_string(identity.id)},
+                               jvm->setup.limits.keys()}}};
+            if (const auto settings =
+                    co_await ask_own_settings(&jvm->connection, identity, std::move(request))) {
+                jvm->setup.limits = read_connection_limits(*settings);
             }
+        }
+        for (const auto& topic : jvm->clients.topics_with_large_batches()) {
+            constexpr const char* kKey = "max.message.bytes";
+            kafka::DescribeConfigs request{.resources = {{{kafka::ResourceType::topic, topic},
+                                                          std::vector<std::string>{kKey}}}};
+            auto settings =
+                co_await ask_own_settings(&jvm->connection, identity, std::move(request));
+            if (!settings) {
+                break;
+            }
+            jvm->clients.set_batch_limit(topic, parse_integer((*settings)[kKey]));
         }
         jvm->of_connections =
             co_await run_blocking(self->parts.reader, [limits = jvm->setup.limits] {

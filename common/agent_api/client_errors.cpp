@@ -80,8 +80,7 @@ std::optional<Rejection> parse_denial(std::string_view rest) {
     if (!operation || !host || !resource || !name) {
         return std::nullopt;
     }
-    return Rejection{.host = *host,
-                     .principal = *principal,
+    return Rejection{.principal = *principal,
                      .operation = as_constant(*operation),
                      .resource = as_constant(*resource),
                      .name = *name};

@@ -21,7 +21,22 @@ inline constexpr const char* kLogin = "Login";
 // An error is reported until it has not occurred for this long.
 inline constexpr std::chrono::minutes kErrorMemory{10};
 
-// One counter. Kafka counts an error by request type, and a failed write again by topic.
+inline constexpr std::size_t kMostErrorDetails = 100;  // of topics, and again of rejections
+
+// Only the log says whom the authorizer has denied, and where a failed login came from.
+struct Rejection {
+    std::string host = {};  // of a failed login
+    // These are of a denial.
+    std::string principal = {};  // "User:alice"
+    std::string operation = {};  // "WRITE"
+    std::string resource = {};   // "TOPIC"
+    std::string name = {};
+
+    auto operator<=>(const Rejection&) const = default;
+};
+
+// One counter. Kafka counts an error by request type, and a failed write again by topic. The agent
+// counts the logged rejections.
 struct ClientError {
     std::string request;  // "Produce", or kLogin
     std::string error;    // "INVALID_TIMESTAMP"
@@ -34,7 +49,12 @@ struct ClientError {
     std::chrono::seconds lasted{0};  // from its first error to its last
     std::chrono::seconds quiet{0};   // since its last error
     std::int64_t streak_count = 0;
-    std::int64_t streak_readings = 0;  // in which the counter rose
+    std::int64_t streak_readings = 0;        // in which the counter rose
+    std::optional<std::int64_t> limit = {};  // the topic's max.message.bytes, with kBatchTooLarge
+    std::optional<Rejection> rejection = {};
+
+    // Whether it only says whom another counter's errors have hit.
+    bool is_detail() const { return !topic.empty() || rejection.has_value(); }
 };
 
 struct ThrottledClient {
@@ -45,18 +65,6 @@ struct ThrottledClient {
     std::chrono::milliseconds delay{0};  // of a throttled request, on average
     WallTime since{};
     std::chrono::seconds lasted{0};
-};
-
-// Only the log says whom the authorizer has denied, and where a failed login came from.
-struct Rejection {
-    std::string host;
-    // These are empty for a failed login.
-    std::string principal = {};  // "User:alice"
-    std::string operation = {};  // "WRITE"
-    std::string resource = {};   // "TOPIC"
-    std::string name = {};
-
-    auto operator<=>(const Rejection&) const = default;
 };
 
 // A consumer group whose members keep joining or leaving. Only its coordinator's log says why.
@@ -71,7 +79,6 @@ struct ClientErrors {
     std::int64_t reading = 0;  // It rises with each successful reading of this JVM.
     std::vector<ClientError> errors;
     std::vector<ThrottledClient> throttled;
-    std::vector<Rejection> rejections = {};  // of the last two minutes
     std::vector<Rebalancing> rebalancing = {};
 };
 

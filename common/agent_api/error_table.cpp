@@ -56,19 +56,19 @@ constexpr auto kErrorRows = std::to_array<ErrorRow>({
     {"OFFSET_OUT_OF_RANGE", transient,
      "a consumer keeps asking for records that do not exist; find its group with `ballast group "
      "list`, and move it with `ballast group reset`"},
-    {"FENCED_MEMBER_EPOCH ILLEGAL_GENERATION UNKNOWN_MEMBER_ID", transient,
+    {"FENCED_MEMBER_EPOCH ILLEGAL_GENERATION UNKNOWN_MEMBER_ID", sporadic,
      "consumers keep being removed from their group, usually because they exceed "
      "max.poll.interval.ms; run `ballast logs {node} --since 10m --grep '[Rr]ebalance'` to see "
      "which"},
-    {"FENCED_INSTANCE_ID UNRELEASED_INSTANCE_ID", transient,
+    {"FENCED_INSTANCE_ID UNRELEASED_INSTANCE_ID", sporadic,
      "two consumers have the same group.instance.id; give each its own"},
     {"INVALID_PRODUCER_EPOCH INVALID_PRODUCER_ID_MAPPING INVALID_TXN_STATE PRODUCER_FENCED "
      "TRANSACTION_ABORTABLE",
-     transient,
+     sporadic,
      "two producers have the same transactional.id, or transactions exceed their "
      "transaction.timeout.ms; `ballast kafka transactions list` shows the IDs"},
     {"OUT_OF_ORDER_SEQUENCE_NUMBER UNKNOWN_PRODUCER_ID", transient},
-    {"THROTTLING_QUOTA_EXCEEDED", transient,
+    {"THROTTLING_QUOTA_EXCEEDED", sporadic,
      "a client exceeds its controller_mutation_rate; see `ballast quota list`"},
     {"NOT_ENOUGH_REPLICAS", retriable,
      "compare min.insync.replicas with the ISR in `ballast topic describe {topic}`"},
@@ -78,8 +78,8 @@ constexpr auto kErrorRows = std::to_array<ErrorRow>({
      "wrong "
      "password, an untrusted certificate and a plaintext client on a TLS port all count"},
     {"MESSAGE_TOO_LARGE", failure,
-     "make the producer's batches smaller, or raise the max.message.bytes that `ballast topic "
-     "describe {topic}` shows with `ballast topic alter {topic} --config max.message.bytes=SIZE`"},
+     "make the producer's batches smaller, or run `ballast topic alter {topic} --config "
+     "max.message.bytes=SIZE`"},
     {"RECORD_LIST_TOO_LARGE", failure,
      "a batch is larger than a segment; run `ballast topic alter {topic} --config "
      "segment.bytes=SIZE`"},

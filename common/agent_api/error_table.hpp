@@ -9,6 +9,7 @@ namespace ballast::agent_api {
 enum class ErrorClass : std::uint8_t {
     routine,    // It is a step of the protocol, or no application gets it. It is not even read.
     transient,  // Restarts and rebalances cause it, so it matters only if it goes on for minutes.
+    sporadic,   // The same, but only applications get it, so it need not be frequent.
     retriable,  // A restart can cause it for a few seconds.
     failure,    // Each one is a request that has failed for good.
 };

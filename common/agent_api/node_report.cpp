@@ -144,6 +144,7 @@ void members(auto& json, DiskTiming& disk) {
     json("waiting_ms", disk.waiting);
     json("shortest_ms", disk.shortest);
     json("busy", disk.is_busy);
+    json("idle", disk.is_idle);
 }
 
 void members(auto& json, FailedLogin& login) {
@@ -155,6 +156,14 @@ void members(auto& json, ControllerPorts& ports) {
     json("used", ports.used);
     json("tested", ports.tested);
     json("failed", ports.failed);
+}
+
+void members(auto& json, Rejection& rejection) {
+    json("host", rejection.host);
+    json("principal", rejection.principal);
+    json("operation", rejection.operation);
+    json("resource", rejection.resource);
+    json("name", rejection.name);
 }
 
 void members(auto& json, ClientError& error) {
@@ -169,6 +178,8 @@ void members(auto& json, ClientError& error) {
     json("quiet_seconds", error.quiet);
     json("streak_count", error.streak_count);
     json("streak_readings", error.streak_readings);
+    json.if_any("limit", error.limit);
+    json.if_any("rejection", error.rejection);
 }
 
 void members(auto& json, ThrottledClient& client) {
@@ -178,14 +189,6 @@ void members(auto& json, ThrottledClient& client) {
     json("delay_ms", client.delay);
     json("since", client.since);
     json("lasted_seconds", client.lasted);
-}
-
-void members(auto& json, Rejection& rejection) {
-    json("host", rejection.host);
-    json("principal", rejection.principal);
-    json("operation", rejection.operation);
-    json("resource", rejection.resource);
-    json("name", rejection.name);
 }
 
 void members(auto& json, Rebalancing& group) {
@@ -199,7 +202,6 @@ void members(auto& json, ClientErrors& clients) {
     json("reading", clients.reading);
     json("errors", clients.errors);
     json("throttled", clients.throttled);
-    json("rejections", clients.rejections);
     json("rebalancing", clients.rebalancing);
 }
 

@@ -52,6 +52,7 @@ struct DiskTiming {
     // The shortest of the recent writes, so that one slow write does not count.
     std::optional<std::chrono::milliseconds> shortest = {};
     bool is_busy = false;  // While that write waits, its device completes others.
+    bool is_idle = false;  // It completes none. Neither is known for ZFS, btrfs or NFS.
 };
 
 struct FailedLogin {

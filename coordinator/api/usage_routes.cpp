@@ -130,6 +130,7 @@ UsageAnswer get_group_usage(ApiParts& parts, http::Request request) {
     auto page = page_of(std::move(rows), request, keys, [&](const GroupLag& row) {
         auto out = group_lag_value(row, now);
         out["topic_lag"] = number_or_null(lag_in_topic(row, topic).records);
+        out["topic_lag_is_partial"] = lag_in_topic(row, topic).more;
         return out;
     });
     if (!page) {

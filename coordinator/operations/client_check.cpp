@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <ranges>
+#include <utility>
 
 #include "common/agent_api/error_table.hpp"
 #include "common/base/plural.hpp"
@@ -18,10 +18,14 @@ using agent_api::ClientError;
 using agent_api::ErrorClass;
 using Outcome = ClientVerdict::Outcome;
 
-// The agents read the counters every 5 s.
-constexpr std::chrono::seconds kLeastWatch{8};
+// The agents read the counters every 5 s. The first broker is watched longer than the others.
+struct WatchLength {
+    std::chrono::seconds time;
+    int readings;
+};
+constexpr WatchLength kFirstWatch{std::chrono::seconds{8}, 2};
+constexpr WatchLength kLaterWatch{std::chrono::seconds{6}, 1};
 constexpr std::chrono::seconds kLongestWatch{20};
-constexpr int kLeastReadings = 2;
 constexpr int kLastingReadings = 3;
 constexpr std::int64_t kLeastFailures = 3;
 // An old error counts as new only if it is this many times as frequent within the watch as in the
@@ -29,6 +33,8 @@ constexpr std::int64_t kLeastFailures = 3;
 constexpr std::int64_t kTimesMore = 10;
 constexpr std::int64_t kLeastOfOldError = 100;
 constexpr std::size_t kMostEarlierErrors = 500;
+// With this key among the earlier errors, not all topics and rejections are known.
+constexpr const char* kTooManyDetails = "*";
 
 std::span<const ClientError> errors_of(const ClusterView& view, const NodeView& node) {
     const auto* const clients = client_errors_of(view, node);
@@ -96,11 +102,16 @@ class ErrorComparison {
     bool is_new(const ClientError& error, const ClientWatch::Rise& rise) const {
         const auto key = error_key(error);
         const auto earlier = check_.earlier.find(key);
-        return check_.suspects.contains(key) ||
-               (!rises_elsewhere_.contains(key) &&
-                (earlier == check_.earlier.end() ||
-                 (error.topic.empty() && rise.count >= kLeastOfOldError &&
-                  rise.count > kTimesMore * earlier->second)));
+        if (check_.suspects.contains(key)) {
+            return true;
+        }
+        if (error.is_detail()) {
+            return !check_.accepted.contains(key) && !rises_elsewhere_.contains(key) &&
+                   earlier == check_.earlier.end() && !check_.earlier.contains(kTooManyDetails);
+        }
+        return !rises_elsewhere_.contains(key) &&
+               (earlier == check_.earlier.end() ||
+                (rise.count >= kLeastOfOldError && rise.count > kTimesMore * earlier->second));
     }
 
   private:
@@ -118,28 +129,27 @@ struct ErrorEvidence {
                const ClientWatch::Broker& seen, const ErrorComparison& comparison) {
         for (const auto& error : errors) {
             const auto rise = seen.rises.find(error_key(error));
-            if (!error.topic.empty() || rise == seen.rises.end() ||
-                !comparison.is_relevant(error)) {
+            if (error.is_detail() || rise == seen.rises.end() || !comparison.is_relevant(error)) {
                 continue;
             }
             const bool is_final =
                 agent_api::classify_error(error.request, error.error) == ErrorClass::failure;
             const bool counts =
                 comparison.is_new(error, rise->second) && is_proven(error, rise->second, is_final);
-            // An error that another topic has had before is new for this one.
-            std::vector<std::string> topics;
+            // An error that another topic or client has had before is new for this one.
+            std::vector<std::string> details;
             for (const auto& other : errors) {
-                const auto of_topic = seen.rises.find(error_key(other));
-                if (counts_error(other, error) && of_topic != seen.rises.end() &&
-                    comparison.is_new(other, of_topic->second) &&
-                    (counts || is_proven(other, of_topic->second, false))) {
-                    topics.push_back(other.topic);
-                    blamed.insert(of_topic->first);
+                const auto of_detail = seen.rises.find(error_key(other));
+                if (counts_error(other, error) && of_detail != seen.rises.end() &&
+                    comparison.is_new(other, of_detail->second) &&
+                    (counts || is_proven(other, of_detail->second, is_final && other.rejection))) {
+                    details.push_back(describe_detail(other));
+                    blamed.insert(of_detail->first);
                 }
             }
-            if (counts || !topics.empty()) {
+            if (counts || !details.empty()) {
                 blamed.insert(rise->first);
-                failures.push_back(describe(node, error, rise->second.count, std::move(topics)));
+                failures.push_back(describe(node, error, rise->second.count, std::move(details)));
             }
         }
     }
@@ -153,31 +163,19 @@ struct ErrorEvidence {
     }
 
     static std::string describe(const NodeView& node, const ClientError& error, std::int64_t count,
-                                std::vector<std::string> topics) {
-        constexpr std::size_t kShownTopics = 5;
-        if (error.request == agent_api::kLogin) {
-            return fmt::format("logins to the listener {} fail on {} ({})", error.listener,
-                               node.name, counted(count, "time"));
-        }
-        const auto all = topics.size();
-        topics.resize(std::min(all, kShownTopics));
-        return fmt::format("{} requests fail with {} on {} ({}{}{}{})", error.request, error.error,
-                           node.name, counted(count, "time"), all == 0 ? "" : ", for ",
-                           join(topics, ", "), all > topics.size() ? ", ..." : "");
+                                std::vector<std::string> details) {
+        constexpr std::size_t kShownDetails = 5;
+        const auto all = details.size();
+        details.resize(std::min(all, kShownDetails));
+        return fmt::format(
+            "{} on {} ({}{}{}{})",
+            error.request == agent_api::kLogin
+                ? fmt::format("logins to the listener {} fail", error.listener)
+                : fmt::format("{} requests fail with {}", error.request, error.error),
+            node.name, counted(count, "time"), all == 0 ? "" : ": ", join(details, ", "),
+            all > details.size() ? ", ..." : "");
     }
 };
-
-bool leads_any_partition(const PartitionTable& table, std::int32_t id) {
-    const auto broker = table.find_broker(id);
-    for (std::size_t place = 0; broker && place < table.partitions(); ++place) {
-        const auto partition = table.at(place);
-        if (partition.leader >= 0 && !table.topics()[partition.topic].internal &&
-            partition.replicas[static_cast<std::size_t>(partition.leader)] == *broker) {
-            return true;
-        }
-    }
-    return false;
-}
 
 bool is_measured(const ClusterView& view) {
     return std::ranges::any_of(
@@ -185,7 +183,7 @@ bool is_measured(const ClusterView& view) {
 }
 
 ClientVerdict judge_clients(Operation& operation, ClientWatch& watch, const Situation& now,
-                            std::span<const std::string> changed) {
+                            std::span<const std::string> changed, WatchLength length) {
     auto& check = operation.clients;
     check.accepted.merge(std::exchange(check.blamed, {}));
     if (operation.work.options.allow_client_errors || (!watch.since && !is_measured(now.view))) {
@@ -202,13 +200,13 @@ ClientVerdict judge_clients(Operation& operation, ClientWatch& watch, const Situ
         if (node != nullptr) {
             evidence.weigh(*node, errors_of(now.view, *node), seen, comparison);
         }
-        if (seen.readings < kLeastReadings) {
+        if (seen.readings < length.readings) {
             unread.push_back(name);
         }
     }
     // An error that the other brokers have too shows there with their next reading.
     const bool is_compared = std::ranges::all_of(watch.brokers, [&](const auto& entry) {
-        return entry.second.readings > 0 || watched >= kLeastWatch;
+        return entry.second.readings > 0 || watched >= length.time;
     });
     if (!evidence.failures.empty() && is_compared) {
         constexpr std::size_t kShownFailures = 5;
@@ -217,7 +215,7 @@ ClientVerdict judge_clients(Operation& operation, ClientWatch& watch, const Situ
         return {.outcome = Outcome::failed,
                 .failure = "with the new configuration, " + join(evidence.failures, " and ")};
     }
-    if (watched < kLeastWatch ||
+    if (watched < length.time ||
         (watched < kLongestWatch && (evidence.is_undecided || !unread.empty()))) {
         return {};
     }
@@ -240,16 +238,33 @@ void halt_for_clients(Operation& operation, WallTime at, const std::string& fail
 
 }  // namespace
 
-void note_earlier_errors(Operation& operation, Attention& attention, const ClusterView& view) {
+void begin_client_check(Operation& operation, Attention& attention, const ClusterView& view,
+                        std::string_view changed) {
     attention.clients = {};
-    auto& earlier = operation.clients.earlier = {};
-    for (const bool of_topics : {false, true}) {
+    operation.clients.has_passed = false;
+    auto& earlier = operation.clients.earlier;
+    ErrorCounts recent;
+    for (const auto& node : view.nodes) {
+        const auto errors =
+            node.name == changed ? std::span<const ClientError>() : errors_of(view, node);
+        for (const auto& error : errors) {
+            recent[error_key(error)] += error.recent;
+        }
+        if (std::cmp_greater_equal(std::ranges::count_if(errors, &ClientError::is_detail),
+                                   agent_api::kMostErrorDetails)) {
+            earlier[kTooManyDetails] = 1;
+        }
+    }
+    // A restarted broker has forgotten its errors, so those from before the first one stay.
+    for (const bool of_details : {false, true}) {
         for (const auto& node : view.nodes) {
             for (const auto& error : errors_of(view, node)) {
-                if (const auto key = error_key(error);
-                    error.topic.empty() != of_topics &&
-                    (earlier.size() < kMostEarlierErrors || earlier.contains(key))) {
-                    earlier[key] += error.recent;
+                const auto count = recent.find(error_key(error));
+                if (count != recent.end() && error.is_detail() == of_details) {
+                    const bool fits = !of_details || earlier.size() < kMostEarlierErrors ||
+                                      earlier.contains(count->first);
+                    auto& known = earlier[fits ? count->first : kTooManyDetails];
+                    known = std::max(known, count->second);
                 }
             }
         }
@@ -267,7 +282,9 @@ ClientVerdict judge_trial(Operation& operation, ClientWatch& watch, const Situat
         watch = {};
         return {};
     }
-    auto verdict = judge_clients(operation, watch, now, changed);
+    auto verdict = judge_clients(
+        operation, watch, now, changed,
+        rollout.has_spread && !rollout.trial_node.empty() ? kLaterWatch : kFirstWatch);
     operation.clients.has_passed = verdict.outcome == Outcome::passed;
     if (verdict.outcome == Outcome::failed && rollout.is_protective) {
         halt_for_clients(
@@ -285,28 +302,41 @@ ClientVerdict judge_trial(Operation& operation, ClientWatch& watch, const Situat
 bool waits_for_clients(Operation& operation, Attention& attention, const Situation& now,
                        Step& step) {
     const auto& document = operation.work.document;
-    if (document.revision.empty() || document.rollout.is_repair || operation.clients.has_passed) {
+    if (operation.work.kind != OperationKind::apply || document.rollout.is_repair ||
+        operation.state != OperationState::running || operation.clients.has_passed) {
         return false;
     }
-    std::vector<std::string> changed;
-    bool has_clients = false;
+    // A broker that was down when its turn came had no clients to compare with.
+    std::vector<const OperationNode*> restarted;
     for (const auto& node : operation.nodes) {
-        const auto* const seen = find_node(now.view, node.name);
-        if (node.role == Role::kafka && node.turn == Turn::done && node.began && seen != nullptr &&
-            seen->state == "SERVING") {
-            changed.push_back(node.name);
-            has_clients = has_clients || leads_any_partition(now.view.kafka.partitions, seen->id);
+        if (node.role == Role::kafka && node.turn == Turn::done && node.began &&
+            !node.incarnation.empty()) {
+            restarted.push_back(&node);
         }
     }
-    if (!has_clients) {
+    std::ranges::sort(restarted, std::greater(), &OperationNode::began);
+    std::vector<std::string> changed;
+    for (const auto* const node : restarted) {
+        if (const auto* const seen = find_node(now.view, node->name);
+            node->began == restarted.front()->began && seen != nullptr &&
+            seen->state == "SERVING") {
+            changed.push_back(node->name);
+        }
+    }
+    if (changed.empty()) {
         return false;
     }
-    const auto verdict = judge_clients(operation, attention.clients, now, changed);
+    const auto verdict = judge_clients(operation, attention.clients, now, changed,
+                                       restarted.size() == 1 ? kFirstWatch : kLaterWatch);
     if (verdict.outcome == Outcome::failed) {
-        halt_for_clients(operation, now.wall, verdict.failure,
-                         fmt::format("To go back, run `ballast operations cancel {0}` and then "
-                                     "`ballast operations rollback {0}`",
-                                     operation.id));
+        halt_for_clients(
+            operation, now.wall, verdict.failure,
+            fmt::format(
+                fmt::runtime(operation.parent.empty()
+                                 ? "To go back, run `ballast operations cancel {0}` and then "
+                                   "`ballast operations rollback {0}`"
+                                 : "To stop here, run `ballast operations cancel {0}`"),
+                operation.id));
     } else if (verdict.outcome == Outcome::watching) {
         step.waits = {{.code = "WATCHING_CLIENTS",
                        .message = fmt::format("checking that {} serves its clients with the new "
@@ -322,22 +352,21 @@ ErrorKeys find_suspect_errors(const std::deque<Operation>& operations, const Clu
                               WallTime now) {
     constexpr std::chrono::seconds kUndoShows{15};
     ErrorKeys suspects;
-    bool is_latest = true;
-    for (const auto& operation : operations | std::views::reverse) {
+    for (const auto& operation : operations) {
         const auto& document = operation.work.document;
-        if (document.revision.empty() && document.settings.empty() &&
-            operation.clients.blamed.empty()) {
+        const auto has_change = [&](const NodeView& node) {
+            return operation.work.kind == OperationKind::apply &&
+                   node.config_revision == document.revision;
+        };
+        const auto ended = operation.ended.value_or(now);
+        if (now - ended > agent_api::kErrorMemory && std::ranges::none_of(view.nodes, has_change)) {
             continue;
         }
-        const auto ended = operation.ended.value_or(now);
-        if (!std::exchange(is_latest, false) && now - ended > agent_api::kErrorMemory) {
-            break;
-        }
         auto blamed = operation.clients.blamed;
-        // Settings are taken back, so an error that has gone on since then has another cause.
+        // An error that has gone on without the change has another cause.
         for (const auto& node : view.nodes) {
             for (const auto& error : errors_of(view, node)) {
-                if (!document.rollout.tried.empty() && now - error.quiet > ended + kUndoShows) {
+                if (!has_change(node) && now - error.quiet > ended + kUndoShows) {
                     blamed.erase(error_key(error));
                 }
             }

@@ -11,8 +11,10 @@ namespace ballast::coordinator {
 
 inline constexpr const char* kClientErrors = "CLIENT_ERRORS";
 
-// Call this just before the first broker gets a change.
-void note_earlier_errors(Operation& operation, Attention& attention, const ClusterView& view);
+// Call this just before more brokers get a change. `changed` names a trial's broker, whose errors
+// are no excuse for theirs.
+void begin_client_check(Operation& operation, Attention& attention, const ClusterView& view,
+                        std::string_view changed = {});
 
 struct ClientVerdict {
     enum class Outcome : std::uint8_t { watching, passed, failed };
@@ -25,12 +27,12 @@ struct ClientVerdict {
 ClientVerdict judge_trial(Operation& operation, ClientWatch& watch, const Situation& now,
                           std::span<const std::string> changed);
 
-// Judges the first broker of a rolling change that leads a partition. It returns true if the next
-// batch must not begin.
+// Judges the brokers that a rolling change has restarted last. It returns true if the operation
+// must not go on.
 bool waits_for_clients(Operation& operation, Attention& attention, const Situation& now,
                        Step& step);
 
-// The errors for which recent operations were stopped, and that their changes may have caused.
+// The errors for which earlier operations were stopped, and that their changes may have caused.
 ErrorKeys find_suspect_errors(const std::deque<Operation>& operations, const ClusterView& view,
                               WallTime now);
 

@@ -287,6 +287,7 @@ class Rollout {
             operation_.tell(now_.wall, fmt::format("{} has served with the new settings for {}",
                                                    member.node->name, format_duration(kTrialTime)));
             begin_spread(rollout_);
+            begin_client_check(operation_, attention_, now_.view, member.node->name);
             begin_phase();
             take_in_hand(row_of(operation_.work.kind).turns, all_waiting(operation_), operation_,
                          attention_, now_);
@@ -377,7 +378,6 @@ class Rollout {
             }
         }
         std::erase_if(members, [](const Member& one) { return one.node->turn != Turn::in_hand; });
-        // Without a trial, all brokers are judged together, and only against their past.
         const auto clients = members.empty() ? Outcome::passed : judge(members);
         if (clients == Outcome::failed) {
             return;
@@ -456,8 +456,7 @@ std::optional<Batch> next_settings(Operation& operation, Attention& attention, c
     auto batch = all_waiting(operation);
     auto& rollout = operation.work.document.rollout;
     attention.stored_settings = {};
-    operation.clients.has_passed = false;
-    note_earlier_errors(operation, attention, now.view);
+    begin_client_check(operation, attention, now.view);
     if (rollout.trial_node.empty()) {
         begin_spread(rollout);
         return batch;

@@ -173,7 +173,6 @@ void begin_next_document(Operation& operation, const Situation& now, Step& step)
     document.what = std::move(next.what);
     document.phase = std::move(next.phase);
     ++document.step;
-    operation.clients.has_passed = false;
     operation.nodes.clear();
     for (const auto& name : next.nodes) {
         if (const auto* const seen = find_node(now.view, name)) {

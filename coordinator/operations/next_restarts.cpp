@@ -156,8 +156,8 @@ std::optional<Batch> next_restarts(Operation& operation, Attention& attention, c
         operation.expected_left = plan.expected + later.expected;
     }
     tell_blind_spots(operation, now);
-    if (!operation.work.document.revision.empty() && !operation.clients.has_passed) {
-        note_earlier_errors(operation, attention, now.view);
+    if (operation.work.kind == OperationKind::apply) {
+        begin_client_check(operation, attention, now.view);
     }
     return batch;
 }

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "coordinator/operations/client_check.hpp"
 #include "coordinator/operations/next_document.hpp"
 #include "coordinator/operations/repair_starts.hpp"
 #include "coordinator/plan/evidence.hpp"
@@ -107,7 +108,8 @@ void take_turns(const Turns& turns, Operation& operation, Attention& attention,
     const bool had_turns = std::ranges::find(operation.nodes, Turn::waiting,
                                              &OperationNode::turn) == operation.nodes.end();
     if (had_turns && turns.ends_jvm && operation.work.kind != OperationKind::migrate &&
-        waits_for_restarted_node(operation, now, step)) {
+        (waits_for_restarted_node(operation, now, step) ||
+         waits_for_clients(operation, attention, now, step))) {
         apply(operation, OperationEvent::idle, now.wall, {});
         return;
     }

@@ -24,6 +24,8 @@ using namespace std::chrono_literals;
 
 constexpr std::size_t kMostClientFindings = 20;  // of errors, and again of throttled clients
 
+constexpr std::string_view kDenied = "_AUTHORIZATION_FAILED";
+
 // The brokers count a transient error for Ballast's own requests and for followers too, so it must
 // be frequent as well.
 bool lasts(const ClientError& error, bool is_calm) {
@@ -32,6 +34,10 @@ bool lasts(const ClientError& error, bool is_calm) {
         return is_calm && error.lasted >= 3min && error.quiet <= 30s &&
                error.streak_count >= error.lasted / 2s &&
                error.streak_readings >= error.lasted / 10s;
+    }
+    if (kind == ErrorClass::sporadic) {
+        return is_calm && error.lasted >= 3min && error.quiet <= 1min &&
+               error.streak_readings >= error.lasted / 30s;
     }
     // It has ended after three of its usual gaps.
     return kind != ErrorClass::routine && error.streak_readings >= 3 && error.lasted >= 20s &&
@@ -60,7 +66,8 @@ std::vector<std::string> first_named(const std::set<std::string>& names) {
 
 // One error on all brokers, or the failed logins of one listener.
 struct LastingError {
-    std::set<std::string> nodes, requests, topics, groups, details;
+    std::set<std::string> nodes, requests, topics, groups;
+    std::map<std::string, std::string> details;  // with what else is known of each
     std::int64_t count = 0;
     WallTime since = WallTime::max();
 
@@ -71,37 +78,36 @@ struct LastingError {
         since = std::min(since, error.since);
         for (const auto& other : all.errors) {
             if (counts_error(other, error) && other.quiet <= error.quiet + 30s) {
-                topics.insert(other.topic);
+                add_detail(other);
             }
-        }
-        for (const auto& rejection : all.rejections) {
-            add_rejection(rejection, error.error);
         }
     }
 
-    void add_rejection(const agent_api::Rejection& rejection, const std::string& error) {
-        if (rejection.principal.empty() && error == agent_api::kLoginFailed) {
-            details.insert(rejection.host);
-        } else if (error == rejection.resource + "_AUTHORIZATION_FAILED") {
-            details.insert(fmt::format("{} for {} on {}", rejection.principal, rejection.operation,
-                                       rejection.name));
-            if (rejection.resource == "TOPIC" || rejection.resource == "GROUP") {
-                (rejection.resource == "TOPIC" ? topics : groups).insert(rejection.name);
-            }
+    void add_detail(const ClientError& detail) {
+        auto& text = details[describe_detail(detail)];
+        text = detail.limit ? fmt::format(" (max.message.bytes={})", *detail.limit) : text;
+        const auto who = detail.rejection.value_or(
+            agent_api::Rejection{.resource = "TOPIC", .name = detail.topic});
+        if (who.resource == "TOPIC" || who.resource == "GROUP") {
+            (who.resource == "TOPIC" ? topics : groups).insert(who.name);
         }
     }
 
     std::string describe(const std::string& error, const std::string& listener) const {
         const auto when = fmt::format("on {} since {} ({})", some_of(nodes), to_rfc3339(since),
                                       counted(count, "time"));
-        if (error == agent_api::kLoginFailed) {
-            return fmt::format("logins to the listener {} fail {}{}", listener, when,
-                               details.empty() ? "" : "; the latest came from " + some_of(details));
+        std::set<std::string> texts;
+        for (const auto& [detail, more] : details) {
+            texts.insert(detail + more);
         }
-        return fmt::format("{} requests fail with {} {}{}", some_of(requests), error, when,
-                           !details.empty()  ? "; Kafka has denied " + some_of(details)
-                           : !topics.empty() ? "; Kafka has rejected writes to " + some_of(topics)
-                                             : "");
+        const auto* const lead = details.empty()                    ? ""
+                                 : error == agent_api::kLoginFailed ? "; failed logins came from "
+                                 : error.ends_with(kDenied)         ? "; Kafka has denied "
+                                                            : "; Kafka has rejected writes to ";
+        return (error == agent_api::kLoginFailed
+                    ? fmt::format("logins to the listener {} fail", listener)
+                    : fmt::format("{} requests fail with {}", some_of(requests), error)) +
+               fmt::format(" {}{}{}", when, lead, some_of(texts));
     }
 };
 
@@ -113,7 +119,7 @@ void add_lasting_errors(const ClusterView& view, std::vector<Finding>& findings)
         for (const auto& error :
              clients == nullptr ? std::span<const ClientError>() : clients->errors) {
             const std::pair key(error.error, error.listener);
-            if (error.topic.empty() && lasts(error, is_calm) &&
+            if (!error.is_detail() && lasts(error, is_calm) &&
                 (lasting.contains(key) || lasting.size() < kMostClientFindings)) {
                 lasting[key].add(node, error, *clients);
             }
@@ -197,24 +203,36 @@ const agent_api::ClientErrors* client_errors_of(const ClusterView& view, const N
                : nullptr;
 }
 
+std::string describe_detail(const ClientError& error) {
+    const auto& who = error.rejection;
+    return !who ? error.topic
+           : who->principal.empty()
+               ? who->host
+               : fmt::format("{} for {} on {}", who->principal, who->operation, who->name);
+}
+
 std::string error_key(const ClientError& error) {
-    const auto subject = error.topic + error.listener;
+    const auto subject = describe_detail(error) + error.listener;
     return fmt::format("{} {}{}{}", error.request, error.error, subject.empty() ? "" : " ",
                        subject);
 }
 
 // Kafka counts a batch that is too large as rejected bytes, and not as a failed request. It counts
-// a denied write, and one for a partition that it does not lead, for no topic.
-bool counts_error(const ClientError& of_topic, const ClientError& of_request) {
+// some other errors for no topic (ReplicaManager.appendToLocalLog).
+bool counts_error(const ClientError& detail, const ClientError& of_request) {
     const auto& error = of_request.error;
-    if (of_topic.topic.empty() || !of_request.topic.empty() || of_request.request != "Produce") {
+    if (!detail.is_detail() || of_request.is_detail()) {
         return false;
     }
-    if (error == "MESSAGE_TOO_LARGE" || of_topic.error == agent_api::kBatchTooLarge) {
-        return error == "MESSAGE_TOO_LARGE" && of_topic.error == agent_api::kBatchTooLarge;
+    if (detail.rejection || of_request.request != "Produce") {
+        return detail.error == error;
     }
-    return !error.ends_with("_AUTHORIZATION_FAILED") && !error.starts_with("NOT_LEADER") &&
-           !error.starts_with("UNKNOWN_TOPIC") && error != "RECORD_LIST_TOO_LARGE";
+    if (error == "MESSAGE_TOO_LARGE" || detail.error == agent_api::kBatchTooLarge) {
+        return error == "MESSAGE_TOO_LARGE" && detail.error == agent_api::kBatchTooLarge;
+    }
+    return !error.ends_with(kDenied) && !error.starts_with("NOT_LEADER") &&
+           !error.starts_with("UNKNOWN_TOPIC") && error != "RECORD_LIST_TOO_LARGE" &&
+           error != "CORRUPT_MESSAGE" && error != "KAFKA_STORAGE_ERROR";
 }
 
 std::vector<Finding> find_client_errors(const ClusterView& view) {

@@ -13,11 +13,14 @@ namespace ballast::coordinator {
 // Null unless the node is a broker whose agent has just reported them.
 const agent_api::ClientErrors* client_errors_of(const ClusterView& view, const NodeView& node);
 
-// Names a counter on any broker: "Produce INVALID_TIMESTAMP", followed by its topic or listener.
+// The topic, the host of a failed login, or "User:bob for WRITE on orders". It can be empty.
+std::string describe_detail(const agent_api::ClientError& error);
+
+// Names a counter on any broker: "Produce INVALID_TIMESTAMP", followed by its detail or listener.
 std::string error_key(const agent_api::ClientError& error);
 
-// Whether the writes that a topic's counter counts can have failed with this request's error.
-bool counts_error(const agent_api::ClientError& of_topic, const agent_api::ClientError& of_request);
+// Whether the counter of a topic or of a rejection can have counted this request's error.
+bool counts_error(const agent_api::ClientError& detail, const agent_api::ClientError& of_request);
 
 // CLIENT_ERRORS, LOGINS_FAILING and CLIENTS_THROTTLED.
 std::vector<Finding> find_client_errors(const ClusterView& view);

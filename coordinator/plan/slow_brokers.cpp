@@ -77,22 +77,24 @@ bool copies_replicas(const ClusterView& view, const NodeView& node) {
             takes_part_in_reassignment(view.kafka.partitions, node.id));
 }
 
-// A sync also waits long on a busy file system whose device has no counters, such as ZFS or NFS.
+// A sync also waits long on a busy file system. Only an idle device proves at once that it hangs.
 bool holds_up_requests(const ClusterView& view, const NodeView& node) {
-    constexpr std::chrono::seconds kNeverBusy{60};
-    if (node.role != Role::kafka || !node.ready || node.state != "SERVING") {
+    constexpr std::chrono::minutes kLongestBusySync{1};
+    constexpr std::chrono::minutes kLongestSyncWhileCopying{5};
+    if (node.role != Role::kafka || node.state != "SERVING" || node.symptoms->disks.empty()) {
         return true;
     }
-    return !copies_replicas(view, node) &&
-           (!node.symptoms->completes_writes ||
-            std::ranges::any_of(node.symptoms->disks,
-                                [&](const auto& disk) { return disk.waiting >= kNeverBusy; }));
+    const auto& disk =
+        *std::ranges::max_element(node.symptoms->disks, {}, &agent_api::DiskTiming::waiting);
+    return disk.is_idle || (copies_replicas(view, node) ? disk.waiting >= kLongestSyncWhileCopying
+                                                        : !node.symptoms->completes_writes ||
+                                                              disk.waiting >= kLongestBusySync);
 }
 
-// With several disks, the partitions on the others work for as long as the broker answers.
+// With several disks, the partitions on the others work until the broker is frozen.
 bool blocks_all_partitions(const ClusterView& view, const NodeView& node) {
     return find_symptom(node, agent_api::kDiskHung) != nullptr && holds_up_requests(view, node) &&
-           (!node.ready ||
+           (node.state == "FROZEN" ||
             std::ranges::count(node.symptoms->found, agent_api::kDiskHung,
                                &agent_api::Symptom::code) >= std::ssize(node.symptoms->disks));
 }
@@ -215,7 +217,7 @@ std::optional<Notice> find_obstacles_to_healing(const ClusterView& view) {
                       counted(all, "topic"), join(names, ", "), all > names.size() ? ", ..." : ""),
                   .next_step =
                       "raise their replication factor above min.insync.replicas with `ballast "
-                      "rebalance --topic TOPIC --replicas N`"};
+                      "rebalance --topic TOPIC --replication-factor N`"};
 }
 
 std::vector<Finding> find_slow_disks(const ClusterView& view, const NodeView& node) {
@@ -230,7 +232,7 @@ std::vector<Finding> find_slow_disks(const ClusterView& view, const NodeView& no
         if (const auto* const hung = find_symptom(node, agent_api::kDiskHung)) {
             return {{.code = agent_api::kDiskHung,
                      .severity = Severity::warning,
-                     .message = fmt::format("{}: {}, but the broker still answers", node.name,
+                     .message = fmt::format("{}: {}, which may be due to the load", node.name,
                                             hung->reason),
                      .next_step = std::string(excuse) + kCheckTheDisk,
                      .nodes = {node.name}}};
@@ -250,7 +252,10 @@ std::vector<Finding> find_slow_disks(const ClusterView& view, const NodeView& no
     return {{.code = is_hung ? agent_api::kDiskHung : kBrokerSlow,
              .severity = fails_clients ? Severity::critical : Severity::warning,
              .message = fmt::format("{}: {}{}", node.name, slowness,
-                                    fails_clients ? ", so requests to this broker hang" : ""),
+                                    !fails_clients ? ""
+                                    : node.symptoms->completes_writes
+                                        ? ", so requests that need this disk hang"
+                                        : ", so requests to this broker hang"),
              .next_step = way_out_of_slowness(view, node),
              .nodes = {node.name}}};
 }

@@ -3,7 +3,9 @@
 #include <fmt/format.h>
 #include <json/value.h>
 
+#include <fmt/ranges.h>
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include "common/base/display_width.hpp"
@@ -30,6 +32,31 @@ Notice group_notice(const char* code, const GroupLag& group,
     }
     notice.application = {.topics = {topics.begin(), topics.end()}, .groups = {group.name}};
     return notice;
+}
+
+std::string unassigned_advice(const GroupLag& group) {
+    std::map<std::string, std::vector<std::int32_t>> without_offset;
+    for (const auto& partition : group.unassigned) {
+        if (!partition.offset) {
+            without_offset[partition.topic].push_back(partition.partition);
+        }
+    }
+    std::string topics;
+    for (const auto& [topic, numbers] : without_offset) {
+        topics += fmt::format(" --topic {}:{}", topic, fmt::join(numbers, ","));
+    }
+    if (group.unassigned.size() == LagTracker::kMostStalls) {
+        topics = " --topic TOPIC:N,N";  // The list is cut.
+    }
+    if (topics.empty()) {
+        return "restart a member, so that the group rebalances";
+    }
+    return fmt::format(
+        "with auto.offset.reset=latest, the group would skip the waiting records: stop it, and run "
+        "`ballast group reset {0}{1} --to-earliest` for the partitions that `ballast group "
+        "describe "
+        "{0}` shows without an offset. Then, or with auto.offset.reset=earliest, restart a member",
+        group_argument(group.name), topics);
 }
 
 Notice stalled_notice(const GroupLag& group) {
@@ -104,15 +131,7 @@ std::vector<Notice> unassigned_partition_notices(const std::vector<GroupLag>& gr
             "records wait in {}{}, which no member of {} has, although it reads that topic",
             group.unassigned.size() == LagTracker::kMostStalls ? "at least " : "",
             words({notice.partitions, notice.partitions.size()}), the_group(group.name));
-        notice.next_step = fmt::format(
-            "restart a member, so that the group rebalances. With auto.offset.reset=latest, it "
-            "skips the records of a partition without an offset; to keep them, stop the group, and "
-            "run `ballast group reset {} --topic {}:{} --to-earliest`",
-            group_argument(group.name), group.unassigned.front().topic,
-            group.unassigned.front().partition);
-        if (group.unassigned.front().offset) {
-            notice.next_step = "restart a member, so that the group rebalances";
-        }
+        notice.next_step = unassigned_advice(group);
     }
     limit_group_findings(notices, "groups leave partitions unassigned");
     return notices;

@@ -80,7 +80,9 @@ void LagTracker::Tracked::note_churn(const Group& group, const agent_api::Rebala
     }
     std::size_t committed = 0;
     for (const auto& partition : group.partitions) {
-        boost::hash_combine(committed, partition.committed.value_or(-1));
+        if (partition.committed) {
+            boost::hash_combine(committed, *partition.committed);
+        }
     }
     advanced = std::exchange(offsets, committed) == committed ? advanced : seen;
     const auto count = logged == nullptr ? 0 : logged->count;

@@ -52,6 +52,19 @@ std::vector<PartitionTransactions> TransactionWatch::choose(const PartitionTable
     return chosen;
 }
 
+std::vector<PartitionTransactions> TransactionWatch::choose_of(
+    const PartitionTable& table, const std::set<std::int32_t>& leaders) {
+    auto chosen = choose(table);
+    std::erase_if(chosen, [&](const PartitionTransactions& one) {
+        if (leaders.contains(one.leader)) {
+            return false;
+        }
+        held_.erase({one.topic, one.partition});
+        return true;
+    });
+    return chosen;
+}
+
 std::vector<PartitionTransactions> TransactionWatch::take_offsets(
     std::span<const PartitionTransactions> read, SteadyTime now) {
     constexpr std::size_t kMostDescribed = 20;

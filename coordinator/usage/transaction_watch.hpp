@@ -5,6 +5,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <utility>
@@ -23,6 +24,9 @@ class TransactionWatch {
     // Returns the partitions of the next reading: a window that moves through the cluster, and
     // at most as many again that had an open transaction before.
     std::vector<PartitionTransactions> choose(const PartitionTable& table);
+    // The same for these leaders only. It forgets the partitions of all others.
+    std::vector<PartitionTransactions> choose_of(const PartitionTable& table,
+                                                 const std::set<std::int32_t>& leaders);
     // Takes their offsets, and returns at most 20 whose transactions should now be described.
     std::vector<PartitionTransactions> take_offsets(std::span<const PartitionTransactions> read,
                                                     SteadyTime now);

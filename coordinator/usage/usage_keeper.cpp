@@ -64,8 +64,14 @@ std::optional<SteadyTime> last_out_of_range(const ClusterView& view) {
     return last;
 }
 
+// The worker thread must not read the view, which the event loop keeps changing.
+struct AgentReports {
+    Rebalances rebalances;
+    std::optional<SteadyTime> out_of_range;
+};
+
 LagReading read_lag(GroupReader& reader, LagTracker& tracker, LossWatch& losses,
-                    const ClusterView& view, const Clock& clock) {
+                    const AgentReports& reports, const Clock& clock) {
     constexpr std::size_t kMostGroups = 10'000;
     reader.list_whole_topics();
     const auto groups = reader.list({}, {}, kMostGroups);
@@ -80,10 +86,10 @@ LagReading read_lag(GroupReader& reader, LagTracker& tracker, LossWatch& losses,
         reading.warnings.emplace_back("only the first 10,000 consumer groups by name are measured");
     }
     reading.groups = tracker.update(*groups, clock.steady(),
-                                    make_tail_reader(reader.brokers(), clock), rebalances_in(view));
+                                    make_tail_reader(reader.brokers(), clock), reports.rebalances);
     losses.update(*groups, {.now = clock.steady(),
                             .is_complete = reading.warnings.empty(),
-                            .out_of_range = last_out_of_range(view)});
+                            .out_of_range = reports.out_of_range});
     reading.metrics = lag_metrics(*groups, reading.groups);
     return reading;
 }
@@ -187,7 +193,7 @@ net::awaitable<void> keep_lag(boost::asio::io_context& loop, const GateParts& pa
         const auto began = parts.clock.steady();
         LagReading reading;
         std::vector<ReadFailure> failures;
-        const auto view = parts.view();
+        const AgentReports reports{rebalances_in(*parts.view()), last_out_of_range(*parts.view())};
         // With agents, keep_late_transactions() does this.
         auto watched = has_agents ? std::vector<PartitionTransactions>()
                                   : transactions.choose(parts.view()->kafka.partitions);
@@ -196,7 +202,7 @@ net::awaitable<void> keep_lag(boost::asio::io_context& loop, const GateParts& pa
                 cluster.agents = borrow_agents(loop, parts.agent);
             }
             GroupReader reader(broker_agents(cluster), 5s);
-            reading = read_lag(reader, tracker, losses, *view, parts.clock);
+            reading = read_lag(reader, tracker, losses, reports, parts.clock);
             failures = reader.failures();
             if (!has_agents) {
                 transactions.take_loads(find_transaction_loads(reader.brokers()),
@@ -245,8 +251,8 @@ net::awaitable<void> keep_late_transactions(boost::asio::io_context& loop, const
             }
             continue;
         }
-        auto chosen = (watch ? *watch : watch.emplace()).choose(view->kafka.partitions);
-        std::erase_if(chosen, [&](const auto& one) { return !suspects.contains(one.leader); });
+        auto chosen =
+            (watch ? *watch : watch.emplace()).choose_of(view->kafka.partitions, suspects);
         (void)co_await parts.administer([&](AdminCluster cluster) {
             cluster.agents = borrow_agents(loop, parts.agent);
             AskedBrokers brokers(broker_agents(cluster), 5s);

@@ -248,8 +248,8 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: A rolling operation halted because a node did not recover
-          description: Ballast leaves the other nodes alone. Run `ballast operations explain` to see which node failed, then `ballast operations resume` or `ballast operations cancel`.
+          summary: An operation halted because a node did not recover or clients failed
+          description: Ballast leaves the other nodes alone. Run `ballast operations explain` to see why, then `ballast operations resume` or `ballast operations cancel`.
       - alert: BallastOperationWaits
         expr: max by (job, operation, code) (ballast_operation_waits) > 0 unless on (job) ballast_operations{state="HALTED"} > 0
         for: 1h

@@ -22,7 +22,7 @@ CommandSpec with_confirm_options(CommandSpec command) {
 OptionSpec allow_client_errors_option() {
     return {.name = "allow-client-errors",
             .value = flag(),
-            .help = "Continue even if the change makes client requests fail on the first broker"};
+            .help = "Continue even if the change makes client requests fail"};
 }
 
 ConfirmFlags read_confirm_flags(const Reader& read) {

@@ -66,7 +66,8 @@ std::string topic_group_table(const Json::Value& groups, const Terminal& termina
     for (const auto& group : groups) {
         table.add({{printable(group["name"].asString())},
                    {group["state"].asString()},
-                   {number_cell(group["topic_lag"])}});
+                   {number_cell(group["topic_lag"]) +
+                    (group["topic_lag_is_partial"].asBool() ? "+" : "")}});
     }
     return groups.empty() ? "" : "\n" + table.render(terminal);
 }

@@ -81,7 +81,7 @@ harmful_changes() {
   check "the advice goes back" eval "ballast operations cancel $id && ballast operations rollback $id --wait"
   check "all brokers take the records again" says '^3$' takes_large_records
   check "the flag accepts the errors" ballast apply --set kafka.config.message.max.bytes=40000 --allow-client-errors --wait
-  check "health names the topic" names CLIENT_ERRORS 'MESSAGE_TOO_LARGE.*large'
+  check "health names the topic" names CLIENT_ERRORS 'MESSAGE_TOO_LARGE.*large .max.message.bytes=40000'
   check "its advice lets the records in" eval \
     "$(advised CLIENT_ERRORS 'ballast topic alter' | sed s/SIZE/1MiB/) && says '^3$' takes_large_records"
 }

@@ -63,6 +63,18 @@ class OnCall(ConsoleDriver):
         )
         self.assertEqual(self.status("/v1/topics/payments/scan", "POST"), 409)
 
+    def test_0_findings_about_applications(self):
+        ballast("topic create expired --partitions 1")
+        produce("expired", map(str, range(100)))
+        ballast("group reset late --topic expired --to-earliest --create --yes")
+        ballast("topic truncate expired --partition 0 --before-offset 60 --yes")
+        for page, name in (("topics", "expired"), ("groups", "late")):
+            self.open(page, name=name)
+            self.see('"late" has lost about 60 records.*Next step')
+        self.check_looks("lost-records")
+        self.assertIn('"late" has lost about 60 records', ballast("health").partition("applications")[2])
+        ballast("topic delete expired --yes")
+
     def test_1_search_and_follow(self):
         produce("payments", [f"{HOSTILE}|\x01\x02ab"], "-K|")
         produce("payments", ["traced"], "-p", "1", "-H", f"trace={HOSTILE}")

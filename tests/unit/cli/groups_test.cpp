@@ -140,13 +140,16 @@ TEST(GroupOutput, ListsOneRowAGroup) {
     Json::Value groups;
     groups["groups"].append(group_summary_json(with_ends(ends())));
     groups["groups"].append(old["groups"][0]);
+    groups["groups"][0]["stalled"] = true;
+    groups["groups"][0]["stalled_seconds"] = 360;
     EXPECT_EQ(render_groups(groups, OutputFormat::table, fake.make()),
-              "NAME     STATE   PROTOCOL  MEMBERS  LAG  COORDINATOR  TYPE\n"
-              "billing  Stable  consumer        2  15+  kafka-1      classic\n"
-              "old      Empty   -               0    -  kafka-0      classic\n");
+              "NAME     STATE   PROTOCOL  MEMBERS  LAG  COORDINATOR  TYPE     STALLED\n"
+              "billing  Stable  consumer        2  15+  kafka-1      classic  6m\n"
+              "old      Empty   -               0    -  kafka-0      classic  -\n");
     EXPECT_EQ(render_groups(old, OutputFormat::yaml, fake.make()),
               "groups:\n  - name: old\n    state: Empty\n    protocol_type: \"\"\n"
               "    coordinator: kafka-0\n    lag: null\n    lag_known: true\n    type: classic\n"
+              "    stalled: null\n    stalled_seconds: null\n    rebalance_reason: null\n"
               "    members: 0\ncomplete: true\nwarnings: []\n");
 }
 

@@ -56,6 +56,14 @@ TEST_F(OverviewPages, TopSaysUnknownForWhatTheCoordinatorCannotSee) {
     EXPECT_THAT(top_page(nodes, terminal_), HasSubstr("2 of 3 controllers serving, 1 unknown, "));
 }
 
+TEST_F(OverviewPages, HealthListsApplicationsInTheirOwnSection) {
+    EXPECT_THAT(health_page(json(R"({"findings":[{"severity":"info","code":"RF_ONE","message":"a"},
+                    {"severity":"info","code":"CLIENT_ERRORS","message":"b","about_application":true}]})"),
+                            terminal_),
+                HasSubstr("info  RF_ONE  a\n\napplications (these do not change the verdict):\n\n"
+                          "  info  CLIENT_ERRORS  b\n"));
+}
+
 TEST_F(OverviewPages, HealthNamesWhomAPlanRefuses) {
     EXPECT_THAT(health_page(json(R"({"restart_blocked":false,"restart_blockers":[]})"), terminal_),
                 HasSubstr("\na rolling restart is safe now (`ballast plan roll`"));

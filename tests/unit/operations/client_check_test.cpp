@@ -117,7 +117,11 @@ class ClientsOfAChange : public Roll {
     }
     void try_settings(bool is_protective = false, bool allows = false) {
         start(OperationKind::settings,
-              {.trial_node = "kafka-1", .tried = kStrict, .is_protective = is_protective}, allows);
+              {.trial_node = "kafka-1",
+               .tried = kStrict,
+               .previous = {{kStrict[0].name, std::nullopt}},
+               .is_protective = is_protective},
+              allows);
         pass(60);
     }
     void steer(OperationEvent event) { ASSERT_TRUE(book.steer(last().id, event, "test", wall())); }
@@ -195,6 +199,46 @@ TEST_F(ClientsOfAChange, CountForATopicThatWorkedBefore) {
     };
     try_settings();
     EXPECT_EQ(last().code, "CLIENT_ERRORS");
+}
+
+TEST_F(ClientsOfAChange, CountOnEveryBroker) {
+    for (const std::string affected : {"kafka-0", "kafka-1", "kafka-2", "kafka-3"}) {
+        for (const bool is_dynamic : {true, false}) {
+            cluster = SmallCluster(4, 3, kTwoPairs);
+            book = OperationBook();
+            counted.clear();
+            traffic = [&](const std::string& broker, bool is_changed) {
+                return is_changed && broker == affected ? kRejected : Rises();
+            };
+            is_dynamic ? try_settings() : start(OperationKind::apply);
+            pass(300);
+            EXPECT_EQ(last().code, "CLIENT_ERRORS") << affected;
+            EXPECT_NE(cluster.nodes.at(affected).settings, kStrict);
+        }
+    }
+}
+
+TEST_F(ClientsOfAChange, AreNotHiddenByOneThatIsAlwaysDenied) {
+    traffic = [](const std::string&, bool is_changed) {
+        const auto* const error = "TOPIC_AUTHORIZATION_FAILED";
+        Rises rises{{"Metadata", error, "", "", 5}};
+        for (const auto* const user : {"User:old", is_changed ? "User:shop" : "User:old"}) {
+            rises.push_back(
+                {.error = error, .count = 2, .rejection = {{"", user, "READ", "TOPIC", "t"}}});
+        }
+        return rises;
+    };
+    start(OperationKind::apply);
+    pass(120);
+    EXPECT_THAT(last().message, HasSubstr("times: User:shop for READ on t)"));
+    EXPECT_THAT(cluster.restarted, SizeIs(1));
+}
+
+TEST_F(ClientsOfAChange, ThatGoOnFailingWithoutItAreNotHeldAgainstTheNextOne) {
+    try_settings();
+    traffic = [](const std::string&, bool) { return kRejected; };
+    try_settings();
+    EXPECT_EQ(last().state, OperationState::done) << last().message;
 }
 
 TEST_F(ClientsOfAChange, StopNothingForErrorsThatItHasNotCaused) {

@@ -59,10 +59,13 @@ TEST(ClientErrors, NameTheErrorTheBrokerAndTheTopic) {
 TEST(ClientErrors, NameWhoWasDeniedOrThrottled) {
     const auto found = about_applications(
         {.errors = {streak({agent_api::kLogin, agent_api::kLoginFailed, "", "OUTSIDE"}),
-                    streak({"FindCoordinator", "GROUP_AUTHORIZATION_FAILED"})},
+                    streak({"FindCoordinator", "GROUP_AUTHORIZATION_FAILED"}),
+                    streak({.error = agent_api::kLoginFailed,
+                            .rejection = agent_api::Rejection{"10.0.0.7"}}),
+                    streak({.error = "GROUP_AUTHORIZATION_FAILED",
+                            .rejection = {{"", "User:bob", "DESCRIBE", "GROUP", "billing"}}})},
          .throttled = {{"producer_byte_rate", "", "my app", 900ms, {}, 2min},
-                       {"producer_byte_rate", "", "once", 900ms, {}, 1min}},
-         .rejections = {{"10.0.0.7"}, {"10.0.0.8", "User:bob", "DESCRIBE", "GROUP", "billing"}}});
+                       {"producer_byte_rate", "", "once", 900ms, {}, 1min}}});
     ASSERT_THAT(codes(found), ElementsAre("LOGINS_FAILING", "CLIENT_ERRORS", "CLIENTS_THROTTLED"));
     EXPECT_THAT(found[0].message, AllOf(HasSubstr("OUTSIDE"), HasSubstr("10.0.0.7")));
     EXPECT_THAT(found[1].message, HasSubstr("User:bob for DESCRIBE on billing"));
@@ -82,6 +85,9 @@ TEST(ClientErrors, MustLast) {
     const agent_api::ClientErrors lasting{
         .errors = {streak({"FindCoordinator", "COORDINATOR_NOT_AVAILABLE"}, 3min)}};
     EXPECT_THAT(codes(about_applications(lasting)), ElementsAre("CLIENT_ERRORS"));
+    auto fenced = streak({"Heartbeat", "FENCED_INSTANCE_ID"}, 5min);
+    fenced.streak_count = fenced.streak_readings = 20;
+    EXPECT_THAT(codes(about_applications({.errors = {fenced}})), ElementsAre("CLIENT_ERRORS"));
     auto rolling = three_voters();
     node(rolling, "kafka-0").serves_from = rolling.now - 30s;
     EXPECT_THAT(about_applications(lasting, rolling), IsEmpty());

@@ -60,16 +60,15 @@ TEST(ClientHistory, IsBoundedFor10000TopicsAnd2000Groups) {
     counts.at = broker.now;
     broker.history.add(counts);
     const auto report = broker.after(30s, counts.rises);
-    EXPECT_EQ(report.errors.size(), 1 + ClientHistory::kMostTopics);
-    EXPECT_EQ(report.errors.back().lasted, 30s) << "the others do not push it out";
+    EXPECT_EQ(report.errors.size(), 1 + 2 * agent_api::kMostErrorDetails);
+    EXPECT_EQ(report.errors[1].lasted, 30s) << "the others do not push it out";
     EXPECT_EQ(report.throttled.size(), ClientHistory::kMostThrottled);
-    EXPECT_EQ(report.rejections.size(), ClientHistory::kMostRejections);
     EXPECT_EQ(report.rebalancing.size(), ClientHistory::kMostGroupsReported);
 }
 
 TEST(ClientLog, NamesTheDeniedPrincipalWithBothAuthorizers) {
-    const agent_api::Rejection expected{"10.0.0.7", "User:CN=a b", "IDEMPOTENT_WRITE",
-                                        "TRANSACTIONAL_ID", "shop:1"};
+    const agent_api::Rejection expected{"", "User:CN=a b", "IDEMPOTENT_WRITE", "TRANSACTIONAL_ID",
+                                        "shop:1"};
     for (const auto* const operation :
          {"Operation = IdempotentWrite", "operation = IDEMPOTENT_WRITE"}) {
         EXPECT_EQ(

@@ -194,7 +194,14 @@ TEST(SlowBrokerHealing, NeedsStalledRequestsForAHungDisk) {
     cluster.sick().symptoms = std::make_shared<const agent_api::Symptoms>(symptoms);
     EXPECT_FALSE(cluster.run(600).order);
     cluster.sick().ready = false;
-    EXPECT_TRUE(cluster.run(12).order);
+    EXPECT_FALSE(cluster.run(30).order) << "a busy broker can miss a probe";
+    for (const agent_api::DiskTiming& disk :
+         {agent_api::DiskTiming{.waiting = 5min}, {.waiting = 15s, .is_idle = true}}) {
+        symptoms.disks = {disk};
+        cluster.sick().symptoms = std::make_shared<const agent_api::Symptoms>(symptoms);
+        cluster.watch.clear();
+        EXPECT_TRUE(cluster.run(12).order) << "copying does not excuse a disk that really hangs";
+    }
 }
 
 TEST(SlowBrokerHealing, IgnoresPartitionsThatAreUnwritableAnyway) {

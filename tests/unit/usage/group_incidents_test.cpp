@@ -103,6 +103,7 @@ TEST_F(GroupIncidents, APartitionWithoutAMemberIsListedAndReported) {
         group.partitions[2].end = 777;
         EXPECT_TRUE(lag_of(group).more);
     }
+    groups[1].partitions[0].end = 500;
     EXPECT_THAT(unassigned_partition_notices(read(groups)), IsEmpty());
     for (int i = 0; i < 40; ++i) {
         read(groups);
@@ -110,7 +111,8 @@ TEST_F(GroupIncidents, APartitionWithoutAMemberIsListedAndReported) {
     const auto lags = read(groups);
     const auto notices = unassigned_partition_notices(lags);
     ASSERT_THAT(notices, SizeIs(1));
-    EXPECT_THAT(notices[0].partitions, ElementsAre("mail-2"));
+    EXPECT_THAT(notices[0].partitions, ElementsAre("mail-0", "mail-2"));
+    EXPECT_THAT(notices[0].next_step, HasSubstr("--topic mail:0,2 --to-earliest"));
     EXPECT_EQ(lags[0].uncommitted_partitions, 1);
     EXPECT_EQ(lags[0].age, 0s) << "it may choose its partitions itself";
     EXPECT_EQ(lags[1].stalled, 0s);

@@ -42,6 +42,22 @@ TEST_F(WatchedTransactions, AreLateByTheirTimestampUntilTheyEnd) {
     EXPECT_THAT(watch_.notices(now_), IsEmpty());
 }
 
+TEST_F(WatchedTransactions, WithOldTimestampsAreLateOnlyByTheClock) {
+    read_stable(10, 15s);
+    auto stuck = read_stable(10, 15s);
+    stuck.at(0).open = {{.start_offset = 10, .age = 1h, .is_coordinated = true}};
+    watch_.take_descriptions(stuck, now_);
+    read_stable(10, 19min);
+    EXPECT_THAT(watch_.notices(now_, true), IsEmpty());
+    read_stable(10, 1min);
+    EXPECT_THAT(watch_.notices(now_, true).at(0).next_step,
+                HasSubstr("find-hanging --broker-id 0"));
+    // Another broker's gauge stays above 0 after the abort.
+    const auto view = test::cluster_of(2, 0, {{"orders", 1, {{{0}, {0}}}}});
+    EXPECT_THAT(watch_.choose_of(view.kafka.partitions, {1}), IsEmpty());
+    EXPECT_THAT(watch_.notices(now_, true), IsEmpty());
+}
+
 TEST_F(WatchedTransactions, AreLateByObservationIfTheyCannotBeDescribed) {
     read_stable(10, 15s);
     auto stuck = read_stable(10, 15s);

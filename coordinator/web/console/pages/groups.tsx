@@ -83,9 +83,10 @@ function trendOf({ trend, lag, stalled_seconds }: GroupUsage): Content {
 
 export function GroupTable({ topic }: { topic?: string }): VNode {
   const total = (group: GroupUsage): string => `${count(group.lag)}${group.uncommitted_partitions ? "+" : ""}`;
+  const inTopic = (group: GroupUsage): string => `${count(group.topic_lag)}${group.topic_lag_is_partial ? "+" : ""}`;
   const lags: Column<GroupUsage>[] = topic
     ? [
-        ["Lag in this topic", (group) => count(group.topic_lag), "number", "topic_lag"],
+        ["Lag in this topic", inTopic, "number", "topic_lag"],
         ["In all topics", total, "number", "lag"],
       ]
     : [
