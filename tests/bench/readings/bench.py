@@ -18,12 +18,14 @@ import report
 BASELINE = "ab3e404b"
 TOPICS = 300
 FAILING_TOPICS = 20
-# Each round writes a record that is too large to each topic, and the last command is throttled.
+# The first command is throttled, and each round writes a record that is too large to each topic.
 CLIENTS = """
 yes "$(printf '%0999d' 0)" | kcat -b "$1" -P -t topic-99 -X client.id=slow -X batch.size=20000 \\
   -X max.in.flight=1 -X queue.buffering.max.kbytes=200 &
 while sleep 2; do
-  for i in $(seq "$2"); do printf '%01100000d' 0 | kcat -b "$1" -P -t "topic-$i" -X message.max.bytes=2000000; done
+  for i in $(seq "$2"); do
+    printf '%01100000d' 0 | kcat -b "$1" -P -t "topic-$i" -X message.max.bytes=2000000
+  done
 done
 """
 

@@ -144,7 +144,7 @@ TEST(GroupOutput, ListsOneRowAGroup) {
     groups["groups"][0]["stalled_seconds"] = 360;
     EXPECT_EQ(render_groups(groups, OutputFormat::table, fake.make()),
               "NAME     STATE   PROTOCOL  MEMBERS  LAG  COORDINATOR  TYPE     STALLED\n"
-              "billing  Stable  consumer        2  15+  kafka-1      classic  6m\n"
+              "billing  Stable  consumer        2  15+  kafka-1      classic  6m0s\n"
               "old      Empty   -               0    -  kafka-0      classic  -\n");
     EXPECT_EQ(render_groups(old, OutputFormat::yaml, fake.make()),
               "groups:\n  - name: old\n    state: Empty\n    protocol_type: \"\"\n"
