@@ -98,6 +98,10 @@ void ClientHistory::add_log_message(std::string_view message, SteadyTime now) {
         latest && (groups_.size() < kMostGroups || groups_.contains(latest->group))) {
         auto& [group, seen] = groups_[latest->group];
         latest->count = group.count + 1;
+        // Why a member has left says more than that it has come back.
+        if (group.count > 0 && latest->reason.starts_with("Adding new member")) {
+            latest->reason = group.reason;
+        }
         group = *std::move(latest);
         seen = now;
     }

@@ -66,6 +66,18 @@ TEST(ClientHistory, IsBoundedFor10000TopicsAnd2000Groups) {
     EXPECT_EQ(report.rebalancing.size(), ClientHistory::kMostGroupsReported);
 }
 
+TEST(ClientHistory, KeepsWhyAMemberHasLeft) {
+    RefusingBroker broker;
+    for (const auto* const reason : {"Removing member m", "Adding new member n"}) {
+        broker.history.add_log_message(
+            fmt::format(
+                "[GroupCoordinator 0]: Preparing to rebalance group g in state S (reason: {})",
+                reason),
+            broker.now);
+    }
+    EXPECT_EQ(broker.after(5s).rebalancing.at(0).reason, "Removing member m");
+}
+
 TEST(ClientLog, NamesTheDeniedPrincipalWithBothAuthorizers) {
     const agent_api::Rejection expected{"", "User:CN=a b", "IDEMPOTENT_WRITE", "TRANSACTIONAL_ID",
                                         "shop:1"};
