@@ -53,8 +53,9 @@ def measure(nodes, seconds):
     return {name: 100 * (after - before[name]) / seconds for name, after in used().items()}
 
 
-def start(programs, stack):
+def start(name, programs, stack):
     cluster = clusters.Ballast("--brokers", "1", kafka="4.4.0", programs=programs)
+    cluster.names[1] = name  # Two clusters cannot have the same one.
     stack.callback(cluster.stop)
     cluster.start()
     cluster.finish_start()
@@ -79,8 +80,8 @@ def main():
     samples = {}
     with contextlib.ExitStack() as stack:
         both = {
-            "0.3.0": start(pathlib.Path(tree, "build/release/bin"), stack),
-            "current": start(pathlib.Path("build/release/bin").resolve(), stack),
+            "0.3.0": start("baseline", pathlib.Path(tree, "build/release/bin"), stack),
+            "current": start("current", pathlib.Path("build/release/bin").resolve(), stack),
         }
         nodes = {name: cluster.nodes()["kafka-0"] for name, cluster in both.items()}
         for phase in ("idle", "failing"):
