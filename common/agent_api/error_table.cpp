@@ -4,7 +4,6 @@
 #include <array>
 
 #include "common/agent_api/client_errors.hpp"
-#include "common/base/text.hpp"
 
 namespace ballast::agent_api {
 namespace {
@@ -117,7 +116,13 @@ constexpr auto kErrorRows = std::to_array<ErrorRow>({
 });
 
 bool has_word(std::string_view words, std::string_view word) {
-    return std::ranges::count(split(words, ' '), word) > 0;
+    for (auto at = words.find(word); at != std::string_view::npos; at = words.find(word, at + 1)) {
+        const auto end = at + word.size();
+        if ((at == 0 || words[at - 1] == ' ') && (end == words.size() || words[end] == ' ')) {
+            return true;
+        }
+    }
+    return false;
 }
 
 const ErrorRow* find_error_row(std::string_view error) {

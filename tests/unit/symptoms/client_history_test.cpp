@@ -122,6 +122,8 @@ TEST(ErrorTable, AnUnknownErrorIsAFailureWithGeneralAdvice) {
     EXPECT_EQ(agent_api::classify_error("NewRequest", "NEW_ERROR"), ErrorClass::failure);
     EXPECT_THAT(agent_api::advice_for_error("NEW_ERROR"),
                 testing::HasSubstr("ballast logs {node}"));
+    EXPECT_EQ(agent_api::classify_error("Fetch", "NOT_FOUND"), ErrorClass::failure)
+        << "only whole names match";
     EXPECT_EQ(agent_api::classify_error("ApiVersions", "UNSUPPORTED_VERSION"), ErrorClass::routine);
     EXPECT_EQ(agent_api::classify_error("JoinGroup", "MEMBER_ID_REQUIRED"), ErrorClass::routine);
     EXPECT_EQ(agent_api::classify_error("Fetch", "FENCED_LEADER_EPOCH"), ErrorClass::transient);
