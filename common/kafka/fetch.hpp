@@ -1,8 +1,10 @@
-// Fetch (key 1), version 12: reads one partition without a consumer group.
+// Fetch (key 1), version 12: reads partitions without a consumer group.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -10,6 +12,8 @@
 #include <utility>
 #include <vector>
 #include "common/base/result.hpp"
+#include "common/kafka/decompress.hpp"
+#include "common/kafka/topic_partitions.hpp"
 
 namespace ballast::kafka {
 
@@ -41,6 +45,18 @@ struct FetchResponse {
     AbortedTransactions aborted;
 };
 
+struct FetchedPartitions {
+    // If a quota is exceeded, the response has no partitions, and the client must wait so long.
+    std::chrono::milliseconds throttle_time = {};
+    std::map<PartitionName, Result<FetchResponse>> partitions = {};
+};
+
+// `options.bytes` limits each partition. Only the first one with records can exceed it; another
+// returns nothing if its next batch is larger.
+std::string encode_fetch(const PartitionOffsets& from, FetchOptions options);
+// Errors: invalid, refused (with Kafka's code).
+Result<FetchedPartitions> decode_fetched_partitions(std::string_view body);
+
 // The broker does not wait for new records.
 std::string encode_fetch(std::string_view topic, std::int32_t partition, std::int64_t offset,
                          FetchOptions options = {});
@@ -52,5 +68,13 @@ Result<FetchResponse> decode_fetch(std::string_view body);
 Result<std::int64_t> visit_records(std::string_view batches, std::int64_t from,
                                    const std::function<bool(const FetchedRecord&)>& visit,
                                    AbortedTransactions aborted = {});
+
+// How the complete batches of a response are stored.
+struct BatchSample {
+    std::int64_t bytes = 0;
+    std::int64_t offsets = 0;
+    Codec codec = Codec::none;  // It is that of the last compressed batch.
+};
+BatchSample sample_batches(std::string_view batches);
 
 }  // namespace ballast::kafka

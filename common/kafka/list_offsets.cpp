@@ -5,8 +5,9 @@ namespace ballast::kafka {
 
 namespace {
 
-std::string encode_offset_request(const std::vector<TopicPartitions>& partitions,
-                                  std::int64_t which, bool reads_committed) {
+template <class Which>
+std::string encode_offset_request(const std::vector<TopicPartitions>& partitions, Which which,
+                                  bool reads_committed) {
     Writer body;
     body.int32(-1);  // no replica asks
     body.int8(reads_committed ? 1 : 0);
@@ -15,7 +16,7 @@ std::string encode_offset_request(const std::vector<TopicPartitions>& partitions
         body.compact_elements(topic.partitions, [&](std::int32_t partition) {
             body.int32(partition);
             body.int32(-1);  // whatever the leader's epoch is
-            body.int64(which);
+            body.int64(which(topic.topic, partition));
             body.no_tags();
         });
         body.no_tags();
@@ -28,11 +29,20 @@ std::string encode_offset_request(const std::vector<TopicPartitions>& partitions
 
 std::string encode_list_offsets(const std::vector<TopicPartitions>& partitions,
                                 std::int64_t which) {
-    return encode_offset_request(partitions, which, false);
+    return encode_offset_request(
+        partitions, [&](const std::string&, std::int32_t) { return which; }, false);
 }
 
 std::string encode_list_stable_offsets(const std::vector<TopicPartitions>& partitions) {
-    return encode_offset_request(partitions, kLatestOffset, true);
+    return encode_offset_request(
+        partitions, [](const std::string&, std::int32_t) { return kLatestOffset; }, true);
+}
+
+std::string encode_list_offsets(const PartitionOffsets& which, bool read_committed) {
+    return encode_offset_request(
+        topics_in(which),
+        [&](const std::string& topic, std::int32_t number) { return which.at({topic, number}); },
+        read_committed);
 }
 
 Result<std::vector<ListedOffset>> decode_list_offsets(std::string_view body) {

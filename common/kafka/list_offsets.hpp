@@ -30,6 +30,8 @@ struct ListedOffset {
 std::string encode_list_offsets(const std::vector<TopicPartitions>& partitions, std::int64_t which);
 // Asks for the last stable offsets, at which the oldest open transactions begin.
 std::string encode_list_stable_offsets(const std::vector<TopicPartitions>& partitions);
+// Each partition has its own `which`. With `read_committed`, the latest offset is the stable one.
+std::string encode_list_offsets(const PartitionOffsets& which, bool read_committed);
 // Errors: invalid.
 Result<std::vector<ListedOffset>> decode_list_offsets(std::string_view body);
 

@@ -2,6 +2,17 @@
 
 namespace ballast::kafka {
 
+std::vector<TopicPartitions> topics_in(const PartitionOffsets& offsets) {
+    std::vector<TopicPartitions> topics;
+    for (const auto& [name, offset] : offsets) {
+        if (topics.empty() || topics.back().topic != name.first) {
+            topics.push_back({.topic = name.first, .partitions = {}});
+        }
+        topics.back().partitions.push_back(name.second);
+    }
+    return topics;
+}
+
 void write_topic_partitions(Writer& body, const std::vector<TopicPartitions>& topics) {
     body.compact_elements(topics, [&](const TopicPartitions& topic) {
         body.compact_string(topic.topic);

@@ -3,7 +3,9 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "common/kafka/wire.hpp"
@@ -16,6 +18,10 @@ struct TopicPartitions {
     std::vector<std::int32_t> partitions;
     bool operator==(const TopicPartitions&) const = default;
 };
+
+using PartitionName = std::pair<std::string, std::int32_t>;
+using PartitionOffsets = std::map<PartitionName, std::int64_t>;
+std::vector<TopicPartitions> topics_in(const PartitionOffsets& offsets);
 
 // What became of one partition.
 struct PartitionResult {

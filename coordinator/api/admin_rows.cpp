@@ -6,6 +6,7 @@
 
 #include "common/http/envelope.hpp"
 #include "coordinator/admin/admin_route.hpp"
+#include "coordinator/mirror/mirror_routes.hpp"
 #include "coordinator/usage/group_findings.hpp"
 
 namespace ballast::coordinator {
@@ -64,11 +65,13 @@ boost::asio::awaitable<http::Response> serve_admin(ApiParts& parts, const AdminR
 
 std::vector<ApiOperation> make_admin_rows(ApiParts& parts) {
     std::vector<ApiOperation> rows;
-    for (const auto& route : admin_routes()) {
-        rows.push_back(route.api);
-        rows.back().route.handler = http::Handler([&parts, &route](http::Request request) {
-            return serve_admin(parts, route, std::move(request));
-        });
+    for (const auto* const table : {&admin_routes(), &mirror::mirror_routes()}) {
+        for (const auto& route : *table) {
+            rows.push_back(route.api);
+            rows.back().route.handler = http::Handler([&parts, &route](http::Request request) {
+                return serve_admin(parts, route, std::move(request));
+            });
+        }
     }
     return rows;
 }

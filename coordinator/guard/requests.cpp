@@ -16,17 +16,22 @@ namespace {
 
 using std::chrono::milliseconds;
 
-std::string encode_settings(kafka::ConfigResource resource,
-                            const std::vector<SettingChange>& settings, bool validate_only) {
-    kafka::IncrementalAlterConfigs request{.resources = {{.resource = std::move(resource)}},
-                                           .validate_only = validate_only};
+kafka::IncrementalAlterConfigs::Resource changes_of(kafka::ConfigResource resource,
+                                                    const std::vector<SettingChange>& settings) {
+    kafka::IncrementalAlterConfigs::Resource changed{.resource = std::move(resource)};
     for (const auto& setting : settings) {
-        request.resources.front().changes.push_back(
+        changed.changes.push_back(
             {.name = setting.name,
              .operation = setting.to ? kafka::ConfigOperation::set : kafka::ConfigOperation::remove,
              .value = setting.to.value_or("")});
     }
-    return kafka::encode_incremental_alter_configs(request);
+    return changed;
+}
+
+std::string encode_settings(kafka::ConfigResource resource,
+                            const std::vector<SettingChange>& settings, bool validate_only) {
+    return kafka::encode_incremental_alter_configs(
+        {.resources = {changes_of(std::move(resource), settings)}, .validate_only = validate_only});
 }
 
 TopicRequests encode_topic_change(const TopicChange& change, milliseconds timeout,
@@ -90,6 +95,15 @@ std::string request_for(const Approved<TopicDeletion>& change, milliseconds time
 
 TopicRequests request_for(const Approved<TopicChange>& change, milliseconds timeout) {
     return encode_topic_change(*change, timeout, false);
+}
+
+std::string request_for(std::span<const Approved<TopicChange>> changes) {
+    kafka::IncrementalAlterConfigs request;
+    for (const auto& change : changes) {
+        request.resources.push_back(
+            changes_of({kafka::ResourceType::topic, change->topic}, change->settings));
+    }
+    return kafka::encode_incremental_alter_configs(request);
 }
 
 std::string request_for(const Approved<Truncation>& change,

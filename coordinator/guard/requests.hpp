@@ -3,6 +3,7 @@
 #pragma once
 
 #include <chrono>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -27,6 +28,8 @@ struct AclRequests {
 std::string request_for(const Approved<TopicCreation>& change, std::chrono::milliseconds timeout);
 std::string request_for(const Approved<TopicDeletion>& change, std::chrono::milliseconds timeout);
 TopicRequests request_for(const Approved<TopicChange>& change, std::chrono::milliseconds timeout);
+// One IncrementalAlterConfigs request for changes that add no partitions.
+std::string request_for(std::span<const Approved<TopicChange>> changes);
 // Each leader gets a request for its own `partitions`.
 std::string request_for(const Approved<Truncation>& change,
                         const std::set<std::int32_t>& partitions,

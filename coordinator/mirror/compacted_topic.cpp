@@ -39,9 +39,12 @@ Result<void> CompactedTopic::refresh(MirrorCluster& cluster) {
             next = starts.at(partition);
         }
         while (next < ends.at(partition)) {
-            TRY(next, cluster.fetch(partition, next, 4 * kBatchBytes, [&](const auto& record) {
+            const auto visit = [&](const PartitionName&, const kafka::FetchedRecord& record) {
                 take(std::string(record.key.value_or("")), record.value.value_or(""));
-            }));
+                return true;
+            };
+            TRY(const auto page, cluster.fetch(partition, next, 4 * kBatchBytes, visit));
+            next = page.next;
         }
     }
     return {};

@@ -38,13 +38,15 @@ class MirrorStore : public CompactedTopic {
     // Errors: also those of parse_state().
     Result<MirrorState> load(MirrorCluster& target) {
         TRY_VOID(refresh(target));
-        return parse_state(name_, values());
+        TRY(auto state, parse_state(name_, values()));
+        end_abandoned_cutover(state, target.now());
+        return state;
     }
 
-    template <class Value>
-    Result<void> store(MirrorCluster& target, const Value& value) {
+    template <class... Values>
+    Result<void> store(MirrorCluster& target, const Values&... values) {
         Records changes;
-        put(changes, value);
+        put(changes, values...);
         return write(target, changes);
     }
 

@@ -7,20 +7,13 @@
 #include <set>
 
 #include "common/base/text.hpp"
-#include "common/kafka/list_offsets.hpp"
-#include "coordinator/admin/topics/topic_change.hpp"
+#include "common/base/units.hpp"
 #include "coordinator/mirror/maker_settings.hpp"
-#include "coordinator/mirror/mirror_report.hpp"
+#include "coordinator/mirror/topic_sizes.hpp"
 
 namespace ballast::mirror {
 namespace {
 
-constexpr const char* kTimestampType = "message.timestamp.type";
-constexpr std::array kTimestampLimits{"message.timestamp.before.max.ms",
-                                      "message.timestamp.after.max.ms"};
-constexpr std::array kCopiedSettings{
-    "cleanup.policy",      "retention.ms",          "retention.bytes",      "max.message.bytes",
-    "delete.retention.ms", "min.compaction.lag.ms", "max.compaction.lag.ms"};
 constexpr std::chrono::seconds kTopicAppears{30};
 
 // One record of the state must hold a topic's positions.
@@ -30,8 +23,8 @@ constexpr std::size_t kMostTopics = 2000;
 class CreationPlanner {
   public:
     CreationPlanner(CreationPlan& plan, const MirrorState* earlier, MirrorCluster& source,
-                    MirrorCluster& target)
-        : plan_(plan), source_(source), target_(target) {
+                    MirrorCluster& target, TopicClient& client)
+        : plan_(plan), source_(source), target_(target), client_(client) {
         for (const auto& [id, topic] :
              earlier == nullptr ? MirrorState{}.topics : earlier->topics) {
             if (const auto* const copy = target.find(topic.name);
@@ -43,17 +36,38 @@ class CreationPlanner {
 
     Result<void> run() {
         TRY(const auto names, choose_topics());
-        std::vector<std::string> keys{kCopiedSettings.begin(), kCopiedSettings.end()};
-        keys.emplace_back(kTimestampType);
-        keys.insert(keys.end(), kTimestampLimits.begin(), kTimestampLimits.end());
+        TRY(auto originals, source_.settings(names, std::nullopt));
+        std::vector<std::string> added;
         std::vector<std::string> existing;
-        std::ranges::copy_if(names, std::back_inserter(existing), [&](const std::string& name) {
-            return target_.find(name) != nullptr && !pinned_.contains(name);
-        });
-        TRY(auto originals, source_.settings(names, keys));
-        TRY(auto copies, target_.settings(existing, keys));
+        std::set<std::string> tiered;
         for (const auto& name : names) {
-            TRY_VOID(plan_topic(*source_.find(name), originals[name], copies[name]));
+            if (pinned_.contains(name)) {
+                continue;
+            }
+            added.push_back(name);
+            if (target_.find(name) != nullptr) {
+                existing.push_back(name);
+            }
+            if (originals[name].value("remote.storage.enable") == "true") {
+                tiered.insert(name);
+                warned_
+                    ["these topics use tiered storage, but their copies keep all records on the "
+                     "brokers' disks"]
+                        .push_back(name);
+            }
+        }
+        TRY(auto copies, target_.settings(existing, std::nullopt));
+        TRY(const auto defaults, target_.broker_settings(target_default_keys()));
+        TRY(auto sizes, read_topic_sizes(source_, added, tiered));
+        for (const auto& name : names) {
+            TRY_VOID(plan_topic(*source_.find(name), {originals[name], defaults, sizes[name].codec},
+                                copies[name]));
+        }
+        check_space(
+            sizes,
+            parse_integer(TopicSettings{defaults}.value("default.replication.factor")).value_or(1));
+        for (const auto& [why, subjects] : warned_) {
+            plan_.warnings.push_back(fmt::format("{}: {}", why, join(subjects, ", ")));
         }
         std::vector<Problem> reasons;
         for (const auto& [why, topics] : refused_) {
@@ -70,7 +84,10 @@ class CreationPlanner {
     CreationPlan& plan_;
     MirrorCluster& source_;
     MirrorCluster& target_;
+    TopicClient& client_;
     std::map<std::string, MirroredTopic> pinned_;
+    std::map<Settings::value_type, bool> accepted_;  // Whether the target accepts the setting.
+    std::map<std::string, std::vector<std::string>> warned_;
     std::map<std::string, std::vector<std::string>> refused_;  // The key is the reason.
 
     Result<std::vector<std::string>> choose_topics() {
@@ -103,29 +120,96 @@ class CreationPlanner {
         return names;
     }
 
-    Result<void> plan_topic(const kafka::Topic& original, Settings& settings, Settings& present) {
+    void check_space(const std::map<std::string, TopicSize>& sizes, std::int64_t default_factor) {
+        constexpr double kLargest = 1e18;
+        double needed = 0;
+        for (const auto& [name, size] : sizes) {
+            const auto* const copy = target_.find(name);
+            const auto factor =
+                copy == nullptr ? default_factor : std::ssize(copy->partitions.front().replicas);
+            needed += static_cast<double>(size.bytes) * static_cast<double>(factor);
+        }
+        plan_.needed_bytes = static_cast<std::int64_t>(std::min(needed, kLargest));
+        plan_.free_bytes = read_free_bytes(target_);
+        if (!plan_.free_bytes && plan_.needed_bytes > 0) {
+            plan_.warnings.emplace_back(
+                "the free space is unknown, because not every broker of this cluster reports it");
+        }
+        // The rest is for uneven disks, new records and the estimate's error.
+        if (plan_.free_bytes && plan_.needed_bytes > *plan_.free_bytes / 10 * 9) {
+            const auto* const why = "the copies would fill the disks of this cluster";
+            (plan_.ignores_free_space ? warned_ : refused_)[why].push_back(fmt::format(
+                "they need about {} with all replicas, and {} is free{}",
+                rounded_size(plan_.needed_bytes), rounded_size(*plan_.free_bytes),
+                plan_.ignores_free_space ? ""
+                                         : "; add disks or brokers, copy fewer --topics, or pass "
+                                           "--ignore-free-space"));
+        }
+    }
+
+    // Kafka names only the first setting that it rejects, so each one is tried by itself.
+    Result<void> find_rejected(const std::string& name, CopyFacts& facts) {
+        for (const auto& setting : optional_settings(facts)) {
+            if (!accepted_.contains(setting)) {
+                const auto valid = client_.validate(
+                    guard::TopicCreation{.name = name, .partitions = 1, .configs = {setting}});
+                if (!valid && valid.error().kind != ErrorKind::invalid) {
+                    return valid;
+                }
+                accepted_[setting] = valid.has_value();
+            }
+            if (!accepted_[setting]) {
+                facts.rejected.insert(setting.first);
+            }
+        }
+        return {};
+    }
+
+    Result<void> plan_new_copy(MirroredTopic& topic, CopyFacts& facts) {
+        TRY_VOID(find_rejected(topic.name, facts));
+        auto copy = plan_copy(facts);
+        for (const auto& setting : copy.left_out) {
+            warned_[setting + " is left out, because it does not fit this cluster"].push_back(
+                topic.name);
+        }
+        if (cleanup_of(facts.source).bytes != kUnlimited) {
+            warned_
+                ["these copies get a higher retention.bytes, so that they hold all that the "
+                 "source may hold"]
+                    .push_back(fmt::format("{} ({})", topic.name,
+                                           rounded_size(cleanup_of({copy.created}).bytes)));
+        }
+        topic.deferred = std::move(copy.deferred);
+        plan_.creations.push_back({.name = topic.name,
+                                   .partitions = static_cast<std::int32_t>(topic.partitions),
+                                   .configs = std::move(copy.created)});
+        return {};
+    }
+
+    Result<void> plan_topic(const kafka::Topic& original, CopyFacts facts,
+                            const TopicSettings& present) {
         const auto& name = original.name;
         const auto count = static_cast<std::int32_t>(original.partitions.size());
         const auto* const copy = target_.find(name);
-        MirroredTopic topic{.name = name,
-                            .source_id = id_of(original),
-                            .partitions = count,
-                            .is_created = copy == nullptr,
-                            .has_append_time = settings[kTimestampType] == "LogAppendTime"};
-        if (settings["cleanup.policy"].contains("compact")) {
-            topic.tombstone_ms = parse_integer(settings["delete.retention.ms"]).value_or(0);
+        MirroredTopic topic{
+            .name = name,
+            .source_id = id_of(original),
+            .partitions = count,
+            .is_created = copy == nullptr,
+            .has_append_time = facts.source.value("message.timestamp.type") == "LogAppendTime"};
+        if (const auto cleanup = cleanup_of(facts.source); cleanup.compacts) {
+            topic.tombstone_ms = cleanup.tombstone_ms;
         }
         if (count > kMostPartitionsOfTopic) {
             refused_["these topics have more than 5,000 partitions"].push_back(name);
         }
         if (copy == nullptr) {
-            plan_.creations.push_back(creation_of(name, count, settings));
+            TRY_VOID(plan_new_copy(topic, facts));
         } else if (const auto known = pinned_.find(name); known == pinned_.end()) {
-            TRY_VOID(check_existing(*copy, settings, present));
             // An interrupted run may have created it.
-            topic.is_created = std::ranges::all_of(kTimestampLimits, [&](const char* key) {
-                return present[key] == std::to_string(INT64_MAX);
-            });
+            topic.is_created = has_lifted_limits(present);
+            topic.deferred = topic.is_created ? plan_copy(facts).deferred : DeferredSettings();
+            TRY_VOID(check_existing(*copy, facts, present, topic.deferred));
         } else if (!known->second.source_id.empty() && known->second.source_id != topic.source_id) {
             refused_
                 ["these topics were recreated on the source; delete their copies first, or "
@@ -133,6 +217,7 @@ class CreationPlanner {
                     .push_back(name);
         } else {
             topic.is_created = known->second.is_created;
+            topic.deferred = renew_deferred(known->second, facts);
         }
         const auto has =
             copy == nullptr ? count : static_cast<std::int32_t>(copy->partitions.size());
@@ -149,23 +234,8 @@ class CreationPlanner {
         return {};
     }
 
-    static guard::TopicCreation creation_of(const std::string& name, std::int32_t partitions,
-                                            Settings& settings) {
-        guard::TopicCreation creation{.name = name, .partitions = partitions};
-        for (const auto* const key : kCopiedSettings) {
-            if (!settings[key].empty()) {
-                creation.configs[key] = settings[key];
-            }
-        }
-        creation.configs[kTimestampType] = "CreateTime";
-        for (const auto* const key : kTimestampLimits) {
-            creation.configs[key] = std::to_string(INT64_MAX);
-        }
-        return creation;
-    }
-
-    // A topic that exists keeps its settings, because it may be declared.
-    Result<void> check_existing(const kafka::Topic& copy, Settings& settings, Settings& present) {
+    Result<void> check_existing(const kafka::Topic& copy, const CopyFacts& facts,
+                                TopicSettings present, const DeferredSettings& deferred) {
         const auto partitions = partitions_of(copy.name, std::ssize(copy.partitions));
         TRY(const auto starts, target_.offsets(partitions, kafka::kEarliestOffset));
         TRY(const auto ends, target_.offsets(partitions, kafka::kLatestOffset));
@@ -174,18 +244,19 @@ class CreationPlanner {
                 ["these topics already have records on the target; delete them there, or "
                  "leave them out of --topics"]
                     .push_back(copy.name);
-        } else if (present[kTimestampType] != "CreateTime") {
+        } else if (present.value("message.timestamp.type") != "CreateTime") {
             refused_
                 ["these topics need message.timestamp.type=CreateTime on the target until the "
                  "cutover"]
                     .push_back(copy.name);
         }
-        for (const auto* const key : kCopiedSettings) {
-            if (present[key] != settings[key] && !settings[key].empty()) {
-                plan_.warnings.push_back(
-                    fmt::format("{} exists and keeps {}={}, but the source has {}", copy.name, key,
-                                present[key], settings[key]));
-            }
+        std::erase_if(present.effective,
+                      [&](const auto& entry) { return deferred.contains(entry.first); });
+        if (const auto missing = missing_settings(facts, present); !missing.empty()) {
+            plan_.warnings.push_back(fmt::format(
+                "{0} exists and keeps its own settings; to match the source, run `ballast topic "
+                "alter {0} --config {1}`",
+                copy.name, join(missing, " --config ")));
         }
         return {};
     }
@@ -224,19 +295,20 @@ Result<CreationPlan> plan_creation(CreationPlan plan, const MirrorState* earlier
         return fail(ErrorKind::refused, "the source is this cluster itself");
     }
     plan.definition.cluster_id = source.id();
-    TRY_VOID(CreationPlanner(plan, earlier, source, target).run());
+    TRY_VOID(CreationPlanner(plan, earlier, source, target, client).run());
     std::set<std::string> names;
     std::ranges::transform(plan.topics, std::inserter(names, names.end()), &MirroredTopic::name);
-    TRY(const auto groups, read_mirrored_groups(source, plan.definition.groups, names));
-    std::ranges::transform(groups, std::back_inserter(plan.groups), &Group::name);
-    for (const auto& [topic, unused] : target.topics()) {
-        if (const auto other = mirror_of(topic); other && *other != plan.name) {
-            const auto state = MirrorStore(*other).load(target).value_or(MirrorState{});
-            for (const auto& [id, taken] : state.topics) {
-                if (!has_switched(state.phase) && names.contains(taken.name)) {
-                    return fail(ErrorKind::refused,
-                                fmt::format("the mirror {} already copies {}", *other, taken.name));
-                }
+    TRY(const auto moved, read_moved_groups(source, plan.definition.groups, names));
+    std::ranges::transform(moved.groups, std::back_inserter(plan.groups), &Group::name);
+    if (!moved.share_groups.empty()) {
+        plan.warnings.push_back("these share groups will get no position: " +
+                                join(moved.share_groups, ", "));
+    }
+    for (const auto& other : read_other_mirrors(target, plan.name)) {
+        for (const auto& [id, taken] : other.topics) {
+            if (!has_switched(other.phase) && names.contains(taken.name)) {
+                return fail(ErrorKind::refused,
+                            fmt::format("the mirror {} already copies {}", other.name, taken.name));
             }
         }
     }
@@ -266,8 +338,7 @@ Result<void> create_mirror(const CreationPlan& plan, MirrorStore& store, MirrorC
     if (!creations.empty()) {
         (void)client.wait_until_known(creations.back().name, true, kTopicAppears);
     }
-    // The group of MirrorMaker needs the offsets topic, which a new cluster lacks.
-    TRY_VOID(target.reader().locate_for_commit(state_topic(plan.name)));
+    TRY_VOID(target.await_coordinator(state_topic(plan.name)));
     TRY_VOID(target.read_topics({.all = true, .names = {}}));
     const auto earlier = store.load(target).value_or(MirrorState{}).topics;
     Records changes;
@@ -289,29 +360,6 @@ Result<void> create_mirror(const CreationPlan& plan, MirrorStore& store, MirrorC
     return store.write(target, changes);
 }
 
-Result<void> restore_timestamp_settings(const MirrorState& state, MirrorCluster& target,
-                                        TopicClient& client) {
-    for (const auto& [id, topic] : state.topics) {
-        const auto* const copy = target.find(topic.name);
-        if ((!topic.is_created && !topic.has_append_time) || copy == nullptr ||
-            id_of(*copy) != id) {
-            continue;
-        }
-        TopicAlterOptions options;
-        if (topic.is_created) {
-            options.unset = {kTimestampLimits.begin(), kTimestampLimits.end()};
-        }
-        if (topic.has_append_time) {
-            options.config[kTimestampType] = "LogAppendTime";
-        }
-        TRY(const auto described, client.describe(topic.name));
-        TRY(auto change, plan_change(described, options));
-        TRY(const auto approved, guard::approve(std::move(change), {}));
-        TRY_VOID(client.alter(approved));
-    }
-    return {};
-}
-
 Result<void> delete_mirror(const std::string& name, MirrorCluster& target, TopicClient& client,
                            const guard::Consent& consent) {
     const auto own = state_topic(name);
@@ -322,7 +370,7 @@ Result<void> delete_mirror(const std::string& name, MirrorCluster& target, Topic
     const auto state = MirrorStore(name, MirrorStore::Scope::summary).load(target);
     TRY(const bool copies, target.has_members(own));
     if (copies || (state && state->phase == Phase::copying && state->reading.is_running &&
-                   is_recent(state->reading.written, to_millis(SystemClock().wall())))) {
+                   is_recent(state->reading.written, target.now()))) {
         return fail(ErrorKind::refused, "the mirror is running; stop `ballast mirror run` first");
     }
     // The state topic sorts first. It goes last, so that the command can be repeated.

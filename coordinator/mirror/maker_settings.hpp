@@ -19,7 +19,9 @@ struct MakerClient {
 // Returns a properties file without secrets. `topics` has the IDs of the target topics as keys.
 std::string maker_settings(const std::string& name, const MakerClient& source,
                            const MakerClient& target,
-                           const std::map<std::string, MirroredTopic>& topics);
+                           const std::map<std::string, MirroredTopic>& topics, std::int64_t tasks);
+// Returns how many tasks copy these topics on a machine with so many cores.
+std::int64_t default_tasks(const std::map<std::string, MirroredTopic>& topics, std::int64_t cores);
 
 // False for Kafka's and MirrorMaker's own names, which MirrorMaker would skip or rename.
 bool can_be_mirrored(std::string_view topic);

@@ -2,127 +2,115 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <array>
 #include <boost/container_hash/hash.hpp>
-
-#include "common/kafka/broker_questions.hpp"
-#include "common/kafka/produce.hpp"
-#include "common/net/run_here.hpp"
-#include "coordinator/admin/direct_agents.hpp"
-#include "coordinator/admin/groups/end_offsets.hpp"
-#include "coordinator/admin/groups/group_questions.hpp"
 
 namespace ballast::mirror {
 namespace {
 
-using kafka::ApiKey;
+using namespace std::chrono_literals;
 
-constexpr std::chrono::seconds kRequestLimit{10};
+constexpr const char* kUnreadableRecords = "RECORDS_UNREADABLE";
+constexpr std::size_t kTopicsInRequest = 500;
 
-std::size_t digest_of(const kafka::FetchedRecord& record) {
+// Brokers answer these while a leader or a group coordinator changes.
+constexpr auto kPassingErrors = std::to_array<std::string_view>(
+    {"NOT_LEADER_OR_FOLLOWER", "LEADER_NOT_AVAILABLE", "OFFSET_NOT_AVAILABLE",
+     "UNKNOWN_TOPIC_OR_PARTITION", "KAFKA_STORAGE_ERROR", "NOT_ENOUGH_REPLICAS", "NOT_CONTROLLER",
+     "NOT_COORDINATOR", "COORDINATOR_NOT_AVAILABLE", "COORDINATOR_LOAD_IN_PROGRESS"});
+
+LogRecord summary_of(const kafka::FetchedRecord& record) {
     const std::hash<kafka::FetchedRecord::Bytes> hash;
-    auto digest = hash(record.key);
-    boost::hash_combine(digest, hash(record.value));
+    LogRecord summary{
+        .offset = record.offset,
+        .timestamp = record.timestamp,
+        .digest = hash(record.value),
+        .key = hash(record.key),
+        .bytes = std::ssize(record.key.value_or("")) + std::ssize(record.value.value_or("")),
+        .is_tombstone = !record.value};
+    boost::hash_combine(summary.digest, summary.key);
     for (const auto& [name, value] : record.headers) {
-        boost::hash_combine(digest, hash(name));
-        boost::hash_combine(digest, hash(value));
+        boost::hash_combine(summary.digest, hash(name));
+        boost::hash_combine(summary.digest, hash(value));
+        summary.bytes += std::ssize(name) + std::ssize(value.value_or(""));
     }
-    return digest;
+    return summary;
 }
-
-// The groups of a partition often stand close together, so the last fetch is kept.
-struct LogScanner {
-    MirrorCluster* cluster;
-    PartitionName partition;
-    std::int64_t end;
-    std::vector<LogRecord> records = {};
-    std::int64_t first = 0;
-    std::int64_t next = 0;
-
-    Result<void> operator()(std::int64_t from, const std::function<bool(const LogRecord&)>& visit) {
-        constexpr std::int32_t kFirstBytes = 32 << 10;
-        constexpr std::int32_t kLaterBytes = 1 << 20;
-        for (auto bytes = kFirstBytes; from < end; from = next, bytes = kLaterBytes) {
-            if (from < first || from >= next) {
-                records.clear();
-                first = next = from;
-                TRY(next, cluster->fetch(partition, from, bytes, [&](const auto& record) {
-                    records.push_back({record.offset, record.timestamp, digest_of(record)});
-                }));
-            }
-            for (const auto& record : records) {
-                if (record.offset >= from && (record.offset >= end || !visit(record))) {
-                    return {};
-                }
-            }
-        }
-        return {};
-    }
-};
 
 }  // namespace
 
-MirrorCluster::MirrorCluster(std::vector<BrokerAgent> agents, Side side)
-    : reader_(std::move(agents), kRequestLimit), side_(side) {
-    reader_.skip_log_offsets();
+bool is_unreadable(const Error& error) {
+    return error.code == kUnreadableRecords;
 }
 
-Result<std::unique_ptr<MirrorCluster>> MirrorCluster::connect(
-    const std::shared_ptr<coordinator::DirectCluster>& cluster, Side side) {
-    const auto greeted = run_here(cluster->bootstrap(kRequestLimit));
-    auto opened = std::make_unique<MirrorCluster>(direct_agents(cluster), side);
-    if (!greeted) {
-        auto failed = opened->failure("reach a broker", greeted.error().message);
-        if (greeted.error().code == "WRONG_CLUSTER") {
-            failed.error().code = greeted.error().code;
-        }
-        return failed;
-    }
-    return opened;
-}
-
-std::unexpected<Error> MirrorCluster::failure(std::string_view what, const std::string& why) const {
+std::unexpected<Error> MirrorCluster::failure(std::string_view what, const Error& cause) const {
     const bool is_source = side_ == Side::source;
     return fail(ErrorKind::unreachable,
-                fmt::format("cannot {} on the {}: {}", what, is_source ? "source" : "target", why),
-                is_source ? "SOURCE_UNREADABLE" : "TARGET_UNREADABLE");
+                fmt::format("cannot {} on the {}: {}", what, is_source ? "source" : "target",
+                            cause.message),
+                is_unreadable(cause) ? cause.code
+                : is_source          ? "SOURCE_UNREADABLE"
+                                     : "TARGET_UNREADABLE");
 }
 
-template <class Decode>
-auto MirrorCluster::ask(AskedBroker& broker, ApiKey key, const std::string& body, Decode decode) {
-    using Value = typename decltype(decode(std::string_view()))::value_type;
-    return std::move(reader_.brokers()
-                         .ask_each<Value>({&broker},
-                                          [&](AskedBroker& one, kafka::CallLimit limit) {
-                                              return one.exchange.ask(key, body, decode, limit);
-                                          })
-                         .front());
+// Only the leaders are renewed, so that callers keep the topics and IDs that they have compared.
+bool MirrorCluster::wait_for_retry(const Error& error, SteadyTime began) {
+    const bool passes = error.kind == ErrorKind::unreachable ||
+                        error.kind == ErrorKind::timed_out ||
+                        std::ranges::count(kPassingErrors, error.code) > 0;
+    if (!passes || steady() - began >= patience_.failures) {
+        return false;
+    }
+    pause(500ms);
+    link_->reconnect();
+    const auto metadata = link_->metadata({.all = true, .names = {}});
+    for (const auto& topic : metadata ? std::span(metadata->topics) : std::span<kafka::Topic>()) {
+        const auto known = topics_.find(topic.name);
+        for (const auto& partition : topic.partitions) {
+            const auto number = static_cast<std::size_t>(partition.index);
+            if (known != topics_.end() && known->second.id == topic.id &&
+                number < known->second.partitions.size()) {
+                known->second.partitions[number].leader = partition.leader;
+            }
+        }
+    }
+    return true;
+}
+
+template <class Attempt>
+auto MirrorCluster::retry(std::string_view what, Attempt attempt) {
+    const auto began = steady();
+    auto result = attempt();
+    while (!result && wait_for_retry(result.error(), began)) {
+        result = attempt();
+    }
+    if (!result) {
+        result = failure(what, result.error());
+    }
+    return result;
+}
+
+template <class Attempt>
+auto MirrorCluster::ask_any_broker(std::string_view what, Attempt attempt) {
+    return retry(what, [&] {
+        decltype(attempt(0)) result = fail(ErrorKind::unreachable, "there are no brokers");
+        for (const auto broker : brokers_) {
+            if (!result) {
+                result = attempt(broker);
+            }
+        }
+        return result;
+    });
 }
 
 Result<void> MirrorCluster::read_topics(const kafka::TopicSelection& topics) {
-    auto& brokers = reader_.brokers();
-    if (!std::exchange(has_versions_, true)) {
-        (void)brokers.ask_each<void>(brokers.all(), [](AskedBroker& one, kafka::CallLimit limit) {
-            return one.exchange.negotiate(limit);  // A broker that fails is not asked again.
-        });
-    }
-    Result<kafka::Metadata> metadata = fail(ErrorKind::unreachable, "there are no brokers");
-    for (auto* const broker : brokers.all()) {
-        if (!metadata) {
-            metadata = std::move(
-                brokers
-                    .ask_each<kafka::Metadata>({broker},
-                                               [&](AskedBroker& one, kafka::CallLimit limit) {
-                                                   return ask_metadata(one.exchange, topics, limit);
-                                               })
-                    .front());
-        }
-    }
-    if (!metadata) {
-        return failure("read the topics", metadata.error().message);
-    }
-    id_ = metadata->cluster_id;
+    TRY(auto metadata, retry("read the topics", [&] { return link_->metadata(topics); }));
+    id_ = metadata.cluster_id;
+    brokers_.clear();
+    std::ranges::transform(metadata.brokers, std::back_inserter(brokers_), &kafka::Broker::id);
     std::erase_if(topics_, [&](const auto& /*known*/) { return topics.all; });
-    for (auto& topic : metadata->topics) {
+    for (auto& topic : metadata.topics) {
         std::ranges::sort(topic.partitions, {}, &kafka::Partition::index);
         topics_.erase(topic.name);
         if (!topic.partitions.empty()) {
@@ -137,148 +125,265 @@ const kafka::Topic* MirrorCluster::find(const std::string& name) const {
     return found == topics_.end() ? nullptr : &found->second;
 }
 
-Result<AskedBroker*> MirrorCluster::leader_of(const PartitionName& partition) {
+Result<std::int32_t> MirrorCluster::leader_of(const PartitionName& partition) const {
     const auto* const topic = find(partition.first);
     const auto number = static_cast<std::size_t>(partition.second);
-    auto* const leader = topic == nullptr || number >= topic->partitions.size()
-                             ? nullptr
-                             : reader_.brokers().find(topic->partitions[number].leader);
-    if (leader == nullptr) {
-        return failure("read " + to_string(partition), "it has no leader");
+    if (topic == nullptr || number >= topic->partitions.size()) {
+        return fail(ErrorKind::not_found, to_string(partition) + " does not exist");
     }
-    return leader;
+    if (topic->partitions[number].leader < 0) {
+        return fail(ErrorKind::unreachable, to_string(partition) + " has no leader");
+    }
+    return topic->partitions[number].leader;
 }
 
-Result<std::map<std::string, Settings>> MirrorCluster::settings(
-    const std::vector<std::string>& topics, const std::vector<std::string>& keys) {
-    std::map<std::string, Settings> all;
-    if (topics.empty()) {
-        return all;
-    }
-    kafka::DescribeConfigs request;
-    for (const auto& topic : topics) {
-        request.resources.push_back({{kafka::ResourceType::topic, topic}, keys});
-    }
-    TRY(auto* const broker, leader_of({topics.front(), 0}));
-    const auto answer = ask(*broker, ApiKey::describe_configs, encode_describe_configs(request),
-                            kafka::decode_describe_configs);
-    if (!answer) {
-        return failure("read the topics' settings", answer.error().message);
-    }
-    for (const auto& topic : *answer) {
-        if (topic.error != 0) {
-            return failure("read the settings of " + topic.resource.name,
-                           kafka::error_name(topic.error) + "; that needs DESCRIBE_CONFIGS");
+Result<std::map<std::string, TopicSettings>> MirrorCluster::settings(
+    const std::vector<std::string>& topics, const std::optional<std::vector<std::string>>& keys) {
+    std::map<std::string, TopicSettings> all;
+    for (std::size_t first = 0; first < topics.size(); first += kTopicsInRequest) {
+        kafka::DescribeConfigs request;
+        for (auto i = first; i < std::min(first + kTopicsInRequest, topics.size()); ++i) {
+            request.resources.push_back({{kafka::ResourceType::topic, topics[i]}, keys});
         }
-        for (const auto& entry : topic.entries) {
-            all[topic.resource.name][entry.name] = entry.value.value_or("");
+        TRY(const auto answer, ask_any_broker("read the topics' settings", [&](std::int32_t id) {
+                return link_->describe_configs(id, request);
+            }));
+        for (const auto& topic : answer) {
+            if (topic.error != 0) {
+                return failure(
+                    "read the settings of " + topic.resource.name,
+                    {.message = kafka::error_name(topic.error) + "; that needs DESCRIBE_CONFIGS"});
+            }
+            auto& settings = all[topic.resource.name];
+            for (const auto& entry : topic.entries) {
+                settings.effective[entry.name] = entry.value.value_or("");
+                if (entry.source == kafka::ConfigSource::topic && entry.value) {
+                    settings.own.insert(entry.name);
+                }
+            }
         }
     }
     return all;
+}
+
+Result<Settings> MirrorCluster::broker_settings(const std::vector<std::string>& keys) {
+    TRY(const auto answer, ask_any_broker("read a broker's settings", [&](std::int32_t id) {
+            return link_->describe_configs(
+                id, {.resources = {{{kafka::ResourceType::broker, std::to_string(id)}, keys}}});
+        }));
+    Settings settings;
+    for (const auto& broker : answer) {
+        for (const auto& entry : broker.entries) {
+            settings[entry.name] = entry.value.value_or("");
+        }
+    }
+    return settings;
+}
+
+std::vector<kafka::LogDirs> MirrorCluster::log_dirs(
+    const std::vector<kafka::TopicPartitions>& topics) {
+    std::vector<kafka::LogDirs> all;
+    for (const auto broker : brokers_) {
+        auto answer = link_->log_dirs(broker, topics);
+        if (!answer || answer->directories.empty()) {
+            return {};
+        }
+        all.push_back(std::move(*answer));
+    }
+    return all;
+}
+
+// It moves each partition that has answered from `which` to `found`.
+Result<void> MirrorCluster::list_offsets_once(PartitionOffsets& which, bool read_committed,
+                                              PartitionOffsets& found) {
+    std::map<std::int32_t, PartitionOffsets> by_leader;
+    for (const auto& entry : which) {
+        TRY(const auto leader, leader_of(entry.first));
+        by_leader[leader].insert(entry);
+    }
+    for (const auto& [leader, partitions] : by_leader) {
+        const auto answer = link_->list_offsets(leader, partitions, read_committed);
+        if (!answer) {
+            return std::unexpected(in_context(answer.error(), fmt::format("broker {}", leader)));
+        }
+        for (const auto& listed : *answer) {
+            const PartitionName name{listed.topic, listed.partition};
+            if (const auto read = kafka::check_error(listed.error, {}); !read) {
+                return std::unexpected(in_context(read.error(), to_string(name)));
+            }
+            if (which.erase(name) > 0) {
+                found[name] = listed.offset;
+            }
+        }
+    }
+    return which.empty() ? Result<void>()
+                         : fail(ErrorKind::invalid, "the answer lacks a partition");
+}
+
+Result<PartitionOffsets> MirrorCluster::offsets(PartitionOffsets which, bool read_committed) {
+    PartitionOffsets found;
+    TRY_VOID(
+        retry("read the offsets", [&] { return list_offsets_once(which, read_committed, found); }));
+    return found;
 }
 
 Result<PartitionOffsets> MirrorCluster::offsets(const std::vector<PartitionName>& partitions,
                                                 std::int64_t which) {
-    std::map<AskedBroker*, std::vector<kafka::TopicPartitions>> by_leader;
+    PartitionOffsets asked;
     for (const auto& partition : partitions) {
-        TRY(auto* const leader, leader_of(partition));
-        auto& topics = by_leader[leader];
-        if (topics.empty() || topics.back().topic != partition.first) {
-            topics.push_back({.topic = partition.first, .partitions = {}});
-        }
-        topics.back().partitions.push_back(partition.second);
+        asked[partition] = which == kStableOffset ? kafka::kLatestOffset : which;
     }
-    PartitionOffsets found;
-    for (const auto& [leader, topics] : by_leader) {
-        const auto answer = ask(*leader, ApiKey::list_offsets,
-                                which == kStableOffset ? encode_list_stable_offsets(topics)
-                                                       : encode_list_offsets(topics, which),
-                                kafka::decode_list_offsets);
-        if (!answer) {
-            return failure("read the offsets of " + leader->agent.name, answer.error().message);
-        }
-        for (const auto& listed : *answer) {
-            if (listed.error != 0) {
-                return failure("read the offsets of " + to_string({listed.topic, listed.partition}),
-                               kafka::error_name(listed.error));
-            }
-            found[{listed.topic, listed.partition}] = listed.offset;
-        }
-    }
-    if (!std::ranges::all_of(partitions, [&](const auto& one) { return found.contains(one); })) {
-        return failure("read the offsets", "the answer lacks a partition");
-    }
-    return found;
+    return offsets(std::move(asked), which == kStableOffset);
 }
 
-Result<std::int64_t> MirrorCluster::fetch(
-    const PartitionName& partition, std::int64_t from, std::int32_t bytes,
-    const std::function<void(const kafka::FetchedRecord&)>& visit) {
-    TRY(auto* const leader, leader_of(partition));
-    const auto fetched = ask(*leader, ApiKey::fetch,
-                             kafka::encode_fetch(partition.first, partition.second, from,
-                                                 {.read_committed = true, .bytes = bytes}),
-                             kafka::decode_fetch);
-    const auto next = fetched ? kafka::visit_records(
-                                    fetched->batches, from,
-                                    [&](const kafka::FetchedRecord& record) {
-                                        if (!record.aborted) {
-                                            visit(record);
-                                        }
-                                        return true;
-                                    },
-                                    fetched->aborted)
-                              : std::unexpected(fetched.error());
-    if (!next || *next <= from) {
-        return failure(fmt::format("read {} at offset {}", to_string(partition), from),
-                       next ? "the broker returned no record" : next.error().message);
+// The broker does not answer on this connection during the throttle time.
+Result<FetchedPages> MirrorCluster::fetch_unthrottled(std::int32_t broker,
+                                                      const PartitionOffsets& from,
+                                                      std::int32_t bytes,
+                                                      const FetchVisitor& visit) {
+    while (true) {
+        TRY(auto fetched, link_->fetch(broker, from, bytes, visit));
+        if (!fetched.pages.empty()) {
+            return fetched;
+        }
+        const auto wait = std::max<std::chrono::milliseconds>(fetched.throttle_time, 100ms);
+        if (wait > patience_.throttling) {
+            return fail(ErrorKind::refused,
+                        "a consumer quota has throttled the requests for too long",
+                        kUnreadableRecords);
+        }
+        patience_.throttling -= wait;
+        pause(wait);
     }
-    return next;
+}
+
+Result<FetchedPage> MirrorCluster::fetch(const PartitionName& partition, std::int64_t from,
+                                         std::int32_t bytes, const FetchVisitor& visit) {
+    const auto attempt = [&]() -> Result<FetchedPage> {
+        TRY(const auto leader, leader_of(partition));
+        TRY(auto fetched, fetch_unthrottled(leader, {{partition, from}}, bytes, visit));
+        auto page = std::move(fetched.pages.begin()->second);
+        if (!page && page.error().kind == ErrorKind::invalid) {
+            page.error().code = kUnreadableRecords;
+        }
+        // A new leader may not know yet that these records are committed.
+        return page && page->next <= from
+                   ? fail(ErrorKind::unreachable, "the broker returned no record")
+                   : std::move(page);
+    };
+    return retry(fmt::format("read {} at offset {}", to_string(partition), from), attempt);
+}
+
+void MirrorCluster::prefetch(const PartitionOffsets& from) {
+    constexpr std::size_t kPartitionsInRequest = 100;
+    constexpr std::size_t kKeptRecords = 100;
+    // The bytes hold a batch of a producer with the defaults, or one of MirrorMaker.
+    const std::int32_t bytes = side_ == Side::source ? 32 << 10 : 96 << 10;
+    prefetched_.clear();
+    std::map<std::int32_t, std::vector<PartitionOffsets>> requests;
+    for (const auto& entry : from) {
+        if (const auto leader = leader_of(entry.first)) {
+            auto& of_leader = requests[*leader];
+            if (of_leader.empty() || of_leader.back().size() == kPartitionsInRequest) {
+                of_leader.emplace_back();
+            }
+            of_leader.back().insert(entry);
+        }
+    }
+    for (const auto& [leader, of_leader] : requests) {
+        for (const auto& request : of_leader) {
+            std::map<PartitionName, std::vector<LogRecord>> records;
+            const auto fetched = fetch_unthrottled(leader, request, bytes,
+                                                   [&](const auto& name, const auto& record) {
+                                                       records[name].push_back(summary_of(record));
+                                                       return records[name].size() < kKeptRecords;
+                                                   });
+            for (const auto& [name, page] : fetched.value_or(FetchedPages()).pages) {
+                if (page) {
+                    prefetched_[name] = {request.at(name), page->next, std::move(records[name])};
+                }
+            }
+        }
+    }
+}
+
+// The groups of a partition often stand close together, so the last fetch is kept.
+Result<const MirrorCluster::Page*> MirrorCluster::page_at(const PartitionName& partition,
+                                                          std::int64_t from, std::int32_t bytes) {
+    const auto covers = [&](const Page& page) { return page.first <= from && from < page.next; };
+    if (last_partition_ == partition && covers(last_page_)) {
+        return &last_page_;
+    }
+    if (const auto found = prefetched_.find(partition);
+        found != prefetched_.end() && covers(found->second)) {
+        return &found->second;
+    }
+    std::vector<LogRecord> records;
+    TRY(const auto fetched, fetch(partition, from, bytes, [&](const auto&, const auto& record) {
+            records.push_back(summary_of(record));
+            return true;
+        }));
+    last_partition_ = partition;
+    last_page_ = {from, fetched.next, std::move(records)};
+    return &last_page_;
 }
 
 PartitionLog MirrorCluster::log_of(const PartitionName& partition, std::int64_t start,
                                    std::int64_t end) {
-    return {.start = start,
-            .end = end,
-            .scan = LogScanner{this, partition, end},
-            .find_time = [this, partition](std::int64_t time) -> Result<std::int64_t> {
-                TRY(const auto found, offsets({partition}, time));
-                return found.at(partition);
-            }};
-}
-
-Result<void> MirrorCluster::produce(const PartitionName& partition, const Records& records) {
-    TRY(auto* const leader, leader_of(partition));
-    leader->channel.set_changes(true);
-    const auto written = ask(*leader, ApiKey::produce,
-                             kafka::encode_produce(partition.first, partition.second, records,
-                                                   SystemClock().wall(), kRequestLimit / 2),
-                             kafka::decode_produce);
-    leader->channel.set_changes(false);
-    return written ? written : failure("write to " + partition.first, written.error().message);
+    const auto scan = [this, partition, end](std::int64_t from,
+                                             const RecordVisitor& visit) -> Result<void> {
+        constexpr std::int32_t kMostBytes = 1 << 20;
+        for (std::int32_t bytes = 32 << 10; from < end; bytes = std::min(4 * bytes, kMostBytes)) {
+            TRY(const auto* const page, page_at(partition, from, bytes));
+            for (const auto& record : page->records) {
+                if (record.offset >= from && (record.offset >= end || !visit(record))) {
+                    return {};
+                }
+            }
+            from = page->next;
+        }
+        return {};
+    };
+    return {.start = start, .end = end, .scan = scan};
 }
 
 Result<std::vector<Group>> MirrorCluster::groups() {
-    auto all = reader_.list({});
-    if (!all || !reader_.gaps().empty()) {
-        return failure("read the consumer groups",
-                       all ? reader_.gaps().front() : all.error().message);
-    }
-    return all;
+    return retry("read the consumer groups", [&] { return link_->groups(); });
 }
 
-// Unlike the reader, this needs no right to describe the offsets topic.
 Result<bool> MirrorCluster::has_members(const std::string& group) {
-    auto& brokers = reader_.brokers();
-    for (const auto& answer :
-         brokers.ask_each<ToldGroups>(brokers.all(), [&](AskedBroker& one, kafka::CallLimit limit) {
-             return ask_groups(one.exchange, {group}, limit);
-         })) {
-        if (answer && answer->groups.front().error == 0) {
-            return !answer->groups.front().members.empty();
+    return retry("describe the group " + group, [&] { return link_->has_members(group); });
+}
+
+// A request without an answer is not repeated, because it could overtake a later value.
+Result<void> MirrorCluster::produce(const PartitionName& partition, const Records& records) {
+    return retry("write to " + partition.first, [&]() -> Result<void> {
+        TRY(const auto leader, leader_of(partition));
+        auto written = link_->produce(leader, partition, records);
+        if (!written && written.error().kind != ErrorKind::refused) {
+            written.error().kind = ErrorKind::io;
         }
+        return written;
+    });
+}
+
+Result<void> MirrorCluster::await_coordinator(const std::string& group) {
+    return retry("find a group coordinator", [&] { return link_->await_coordinator(group); });
+}
+
+Result<void> MirrorCluster::commit(const guard::Approved<guard::OffsetChange>& offsets) {
+    return retry("commit the offsets of " + offsets->group, [&] { return link_->commit(offsets); });
+}
+
+Result<void> MirrorCluster::alter_settings(
+    std::span<const guard::Approved<guard::TopicChange>> changes) {
+    while (!changes.empty()) {
+        const auto some = changes.first(std::min(kTopicsInRequest, changes.size()));
+        changes = changes.subspan(some.size());
+        TRY_VOID(ask_any_broker("change the topics' settings",
+                                [&](std::int32_t id) { return link_->alter_settings(id, some); }));
     }
-    return failure("describe the group " + group, "no broker answers as its coordinator");
+    return {};
 }
 
 std::string to_string(const PartitionName& partition) {

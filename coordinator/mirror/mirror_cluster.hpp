@@ -1,28 +1,37 @@
-// The source or the target of a mirror. All calls block. A broker that has failed once is not asked
-// again, so an object serves for one measurement or command.
+// The source or the target of a mirror. It asks each broker once for all its partitions, and waits
+// out quotas and leader changes. All calls block, and an object serves for one reading or command.
 #pragma once
 
-#include "common/kafka/fetch.hpp"
-#include "coordinator/admin/groups/group_reader.hpp"
-#include "coordinator/direct/direct_cluster.hpp"
-#include "coordinator/mirror/mirror_state.hpp"
+#include <memory>
+
+#include "coordinator/mirror/cluster_link.hpp"
+#include "coordinator/mirror/copy_settings.hpp"
 
 namespace ballast::mirror {
-
-using PartitionName = std::pair<std::string, std::int32_t>;
-using PartitionOffsets = std::map<PartitionName, std::int64_t>;
-using Settings = std::map<std::string, std::string>;
 
 // Stands for the last stable offset in offsets().
 inline constexpr std::int64_t kStableOffset = -100;
 
+struct Patience {
+    std::chrono::milliseconds failures = {};    // Each request is repeated for so long.
+    std::chrono::milliseconds throttling = {};  // All requests together wait so long for quotas.
+};
+
+// Whether the cluster answers, but these records cannot be decoded, or a quota withholds them.
+bool is_unreadable(const Error& error);
+
+// Errors of all calls: unreachable.
 class MirrorCluster {
   public:
     enum class Side : std::uint8_t { source, target };
 
-    MirrorCluster(std::vector<BrokerAgent> agents, Side side);
-    static Result<std::unique_ptr<MirrorCluster>> connect(
-        const std::shared_ptr<coordinator::DirectCluster>& cluster, Side side);
+    MirrorCluster(std::unique_ptr<ClusterLink> link, Side side, Patience patience)
+        : link_(std::move(link)), side_(side), patience_(patience) {}
+
+    Millis now() const { return to_millis(link_->clock().wall()); }
+    SteadyTime steady() const { return link_->clock().steady(); }
+    void pause(std::chrono::milliseconds time) { link_->pause(time); }
+    std::unexpected<Error> failure(std::string_view what, const Error& cause) const;
 
     // The other calls know only the topics that were read here.
     Result<void> read_topics(const kafka::TopicSelection& topics);
@@ -31,36 +40,65 @@ class MirrorCluster {
     const kafka::Topic* find(const std::string& name) const;
     const std::string& id() const { return id_; }
 
-    // Returns the effective values.
-    Result<std::map<std::string, Settings>> settings(const std::vector<std::string>& topics,
-                                                     const std::vector<std::string>& keys);
-    // It fails unless every partition answers. `which` is as in list_offsets.hpp.
+    // Without `keys`, it returns all settings.
+    Result<std::map<std::string, TopicSettings>> settings(
+        const std::vector<std::string>& topics,
+        const std::optional<std::vector<std::string>>& keys);
+    Result<Settings> broker_settings(const std::vector<std::string>& keys);
+    // Returns one answer for each broker, or none unless all of them answer and allow it.
+    std::vector<kafka::LogDirs> log_dirs(const std::vector<kafka::TopicPartitions>& topics);
+
+    // They fail unless every partition answers. `which` is as in list_offsets.hpp.
     Result<PartitionOffsets> offsets(const std::vector<PartitionName>& partitions,
                                      std::int64_t which);
-    // Visits the committed records of one fetch, and returns the offset of the next.
-    Result<std::int64_t> fetch(const PartitionName& partition, std::int64_t from,
-                               std::int32_t bytes,
-                               const std::function<void(const kafka::FetchedRecord&)>& visit);
+    Result<PartitionOffsets> offsets(PartitionOffsets which, bool read_committed = false);
+
+    // Visits the committed records of one fetch.
+    Result<FetchedPage> fetch(const PartitionName& partition, std::int64_t from, std::int32_t bytes,
+                              const FetchVisitor& visit);
+    // Fetches the first records at these offsets together, for the scans that follow. It forgets
+    // the previous ones, and leaves any failure to those scans.
+    void prefetch(const PartitionOffsets& from);
     // This object outlives the log.
     PartitionLog log_of(const PartitionName& partition, std::int64_t start, std::int64_t end);
-    Result<void> produce(const PartitionName& partition, const Records& records);
 
-    // It fails unless all groups can be read.
     Result<std::vector<Group>> groups();
     Result<bool> has_members(const std::string& group);
-    GroupReader& reader() { return reader_; }
+
+    Result<void> produce(const PartitionName& partition, const Records& records);
+    Result<void> await_coordinator(const std::string& group);
+    Result<void> commit(const guard::Approved<guard::OffsetChange>& offsets);
+    Result<void> alter_settings(std::span<const guard::Approved<guard::TopicChange>> changes);
 
   private:
-    GroupReader reader_;
-    Side side_;
-    bool has_versions_ = false;
-    std::string id_;
-    std::map<std::string, kafka::Topic> topics_;
+    struct Page {
+        std::int64_t first = 0;
+        std::int64_t next = 0;
+        std::vector<LogRecord> records = {};
+    };
 
-    std::unexpected<Error> failure(std::string_view what, const std::string& why) const;
-    Result<AskedBroker*> leader_of(const PartitionName& partition);
-    template <class Decode>
-    auto ask(AskedBroker& broker, kafka::ApiKey key, const std::string& body, Decode decode);
+    std::unique_ptr<ClusterLink> link_;
+    Side side_;
+    Patience patience_;
+    std::string id_;
+    std::vector<std::int32_t> brokers_;
+    std::map<std::string, kafka::Topic> topics_;
+    std::map<PartitionName, Page> prefetched_;
+    PartitionName last_partition_;
+    Page last_page_;
+
+    template <class Attempt>
+    auto retry(std::string_view what, Attempt attempt);
+    template <class Attempt>
+    auto ask_any_broker(std::string_view what, Attempt attempt);
+    bool wait_for_retry(const Error& error, SteadyTime began);
+    Result<std::int32_t> leader_of(const PartitionName& partition) const;
+    Result<void> list_offsets_once(PartitionOffsets& which, bool read_committed,
+                                   PartitionOffsets& found);
+    Result<FetchedPages> fetch_unthrottled(std::int32_t broker, const PartitionOffsets& from,
+                                           std::int32_t bytes, const FetchVisitor& visit);
+    Result<const Page*> page_at(const PartitionName& partition, std::int64_t from,
+                                std::int32_t bytes);
 };
 
 std::string to_string(const PartitionName& partition);

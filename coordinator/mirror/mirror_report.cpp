@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <array>
+#include <span>
 
 #include "common/base/display_width.hpp"
 #include "common/base/plural.hpp"
@@ -19,22 +20,37 @@ struct ProblemKind {
     std::string_view next_step;  // NAME stands for the mirror.
 };
 
-constexpr std::array<ProblemKind, 10> kProblemKinds{{
+constexpr std::array<ProblemKind, 11> kProblemKinds{{
     {kMirrorStopped, "start `ballast mirror run NAME`, or repeat a switch that was interrupted"},
     {kMirrorStalled, "remove the cause, and restart `ballast mirror run NAME`"},
     {kLagUnknown, "check both clusters, and the log of `ballast mirror run NAME`"},
     {kTopicRecreated,
      "the copy may have the only remaining records. To keep it, repeat `ballast mirror create "
      "NAME` without it in --topics; to copy the new topic instead, delete the copy first"},
-    {kRecordsLost, "`ballast mirror cutover NAME` now needs --accept-loss"},
+    {kRecordsLost,
+     "`ballast mirror cutover NAME` now needs --accept-loss-in TOPIC for each of these topics"},
     {kCopyIncomplete,
      "the source may still have the missing records. To copy them, delete the topic on this "
      "cluster, which also deletes what only the copy has, and repeat `ballast mirror create NAME`. "
-     "To give them up, cut over with --accept-loss"},
-    {kRetentionShorter, "raise the retention on this cluster with `ballast topic alter`"},
+     "To give them up, cut over with --accept-loss-in TOPIC"},
+    {kKeysUncertain,
+     "keep the copy. Once the source is at rest, `ballast mirror cutover NAME` compares the keys, "
+     "which may need a higher --scan-limit. To go without that, pass --accept-loss-in TOPIC"},
+    {kRetentionShorter,
+     "raise the retention on this cluster with `ballast topic alter TOPIC --config KEY=VALUE`, or "
+     "cut over with --accept-loss-in TOPIC"},
     {kNotCopied, "repeat `ballast mirror create NAME`, with the source's --command-config"},
     {kPositionsOld, "check that the source's login may describe the groups"},
     {kLateWrites, "move the remaining producers to this cluster, and recover those records"},
+}};
+
+constexpr std::array<ProblemKind, 2> kSwitchProblemKinds{{
+    {kLeftBehind,
+     "let the group finish these records on the source, or repeat `ballast mirror create NAME` "
+     "with the topic in --topics. To give them up, cut over with --accept-loss-in TOPIC"},
+    {kPositionExpired,
+     "let the group catch up on the source. If it is no longer used, repeat `ballast mirror create "
+     "NAME` without it in --groups. To give the records up, cut over with --accept-loss-in TOPIC"},
 }};
 
 void add_gauge(prometheus::MetricFamily& family,
@@ -59,6 +75,17 @@ void add_problem(std::vector<Problem>& problems, const char* code, std::string_v
         problems.push_back(
             {code, fmt::format("{}: {}{}", text, join({subjects.data(), named}, ", "),
                                more == 0 ? "" : fmt::format(" and {} more", more))});
+    }
+}
+
+void add_problems(std::vector<Problem>& problems, const TopicProblems& found) {
+    std::map<std::string_view, std::vector<std::string>> subjects;
+    for (const auto& problem : found) {
+        subjects[problem.text].push_back(problem.subject);
+    }
+    for (const auto& problem : found) {
+        add_problem(problems, problem.code, problem.text,
+                    std::exchange(subjects[problem.text], {}));
     }
 }
 
@@ -108,8 +135,12 @@ MirrorReport unreadable_report(const std::string& name, const Error& error) {
 }
 
 std::string next_step_for(const Problem& problem, const std::string& name) {
-    const auto* const kind = std::ranges::find(kProblemKinds, problem.code, &ProblemKind::code);
-    std::string step(kind == kProblemKinds.end() ? "" : kind->next_step);
+    std::string step;
+    for (const auto kinds : {std::span<const ProblemKind>(kProblemKinds),
+                             std::span<const ProblemKind>(kSwitchProblemKinds)}) {
+        const auto kind = std::ranges::find(kinds, problem.code, &ProblemKind::code);
+        step += kind == kinds.end() ? "" : kind->next_step;
+    }
     const auto at = step.find("NAME");
     return at == std::string::npos ? step : step.replace(at, 4, name);
 }
@@ -143,7 +174,7 @@ Result<std::vector<std::string>> failover_consequences(const MirrorState& state,
     for (const auto& problem : report_on(state, now).problems) {
         if (problem.code == kRecordsLost || problem.code == kNotCopied ||
             problem.code == kTopicRecreated || problem.code == kCopyIncomplete ||
-            problem.code == kRetentionShorter) {
+            problem.code == kKeysUncertain || problem.code == kRetentionShorter) {
             lines.push_back("also lost: " + problem.message);
         }
     }

@@ -11,10 +11,15 @@ inline constexpr const char* kLagUnknown = "MIRROR_LAG_UNKNOWN";
 inline constexpr const char* kTopicRecreated = "MIRROR_TOPIC_RECREATED";
 inline constexpr const char* kRecordsLost = "MIRROR_RECORDS_LOST";
 inline constexpr const char* kCopyIncomplete = "MIRROR_COPY_INCOMPLETE";
+inline constexpr const char* kKeysUncertain = "MIRROR_KEYS_UNCERTAIN";
 inline constexpr const char* kRetentionShorter = "MIRROR_RETENTION_SHORTER";
 inline constexpr const char* kNotCopied = "MIRROR_NOT_COPIED";
 inline constexpr const char* kPositionsOld = "MIRROR_POSITIONS_OLD";
 inline constexpr const char* kLateWrites = "MIRROR_LATE_WRITES";
+// Only a switch reports these.
+inline constexpr const char* kLeftBehind = "UNREAD_RECORDS_LEFT_BEHIND";
+inline constexpr const char* kPositionExpired = "POSITION_EXPIRED";
+inline constexpr const char* kGroupActive = "GROUP_ACTIVE";
 
 // Whether something of that time still describes the present.
 bool is_recent(Millis time, Millis now);
@@ -22,6 +27,16 @@ bool is_recent(Millis time, Millis now);
 // Adds one problem that names the first few subjects, unless there is none.
 void add_problem(std::vector<Problem>& problems, const char* code, std::string_view text,
                  const std::vector<std::string>& subjects);
+
+// A problem of one topic. Those with the same code and text are reported together.
+struct TopicProblem {
+    const char* code;
+    std::string text;
+    std::string topic;
+    std::string subject = topic;
+};
+using TopicProblems = std::vector<TopicProblem>;
+void add_problems(std::vector<Problem>& problems, const TopicProblems& found);
 
 struct MirrorReport {
     std::string name;

@@ -17,9 +17,10 @@ constexpr std::array<std::string_view, 5> kPhases{"copying", "cutting-over", "cu
                                                   "failing-over", "failed-over"};
 
 // The bound keeps sums and conversions to a clock's nanoseconds from overflowing.
+constexpr Millis kLatest = 7'000'000'000'000;
+
 Result<std::int64_t> read_time(const JsonView& view, const char* key) {
-    constexpr Millis kLatest = 7'000'000'000'000;
-    TRY(const auto time, view.integer(key));
+    TRY(const auto time, view.integer_or(key, 0));
     return std::clamp<Millis>(time, 0, kLatest);
 }
 
@@ -32,13 +33,14 @@ Result<void> read_definition(const JsonView& view, Definition& definition) {
     return {};
 }
 
-Result<void> read_phase(const JsonView& view, Phase& phase) {
+Result<void> read_phase(const JsonView& view, MirrorState& state) {
     TRY(const auto name, view.string("phase"));
     const auto* const found = std::ranges::find(kPhases, name);
     if (found == kPhases.end()) {
         return fail(ErrorKind::invalid, "/phase: is not known to this version of Ballast");
     }
-    phase = static_cast<Phase>(found - kPhases.begin());
+    state.phase = static_cast<Phase>(found - kPhases.begin());
+    TRY(state.phase_since, read_time(view, "since"));
     return {};
 }
 
@@ -67,19 +69,55 @@ Result<void> read_mirrored_topic(const JsonView& view, MirroredTopic& topic) {
     TRY(topic.tombstone_ms, view.integer("tombstone_ms"));
     TRY(topic.is_created, view.boolean_or("created", false));
     TRY(topic.has_append_time, view.boolean_or("append_time", false));
+    TRY(const auto deferred, view.objects("deferred"));
+    for (const auto& entry : deferred) {
+        TRY(const auto key, entry.string("key"));
+        TRY(topic.deferred[key].during, entry.string("during"));
+        TRY(topic.deferred[key].after, entry.string("after"));
+    }
     return {};
 }
 
 Result<void> read_progress(const JsonView& view, TopicProgress& progress) {
     TRY(progress.deleted, view.integer("deleted"));
     TRY(progress.doubt, view.string("doubt"));
+    TRY(progress.began, read_time(view, "began"));
     TRY(const auto partitions, view.objects("partitions"));
     for (const auto& entry : partitions) {
         auto& partition = progress.partitions.emplace_back();
         TRY(partition.done, entry.integer("done"));
         TRY(partition.waits_since, read_time(entry, "waits"));
         TRY(partition.target_end, entry.integer("target_end"));
+        TRY(partition.behind_since, read_time(entry, "behind"));
+        TRY(const auto tombstones, entry.integer_or("tombstones", 0));
+        partition.tombstones = static_cast<Tombstones>(std::clamp<std::int64_t>(tombstones, 0, 2));
+        TRY(partition.expiring, entry.integer_or("expiring", 0));
+        TRY(partition.expired, entry.integer_or("expired", 0));
+        TRY(partition.explained_start, entry.integer_or("explained_start", 0));
+        TRY(partition.may_differ, entry.boolean_or("may_differ", false));
     }
+    return {};
+}
+
+// `rest` is "ID:TIME". The offsets are one string, because `run` reads many of them in each round.
+Result<void> read_checkpoints(const JsonView& view, const std::string& rest, MirrorState& state) {
+    constexpr std::array kMembers{&Checkpoint::source_end, &Checkpoint::target_end,
+                                  &Checkpoint::copied, &Checkpoint::untouched};
+    const auto colon = rest.find(':');
+    const auto time = parse_integer(rest.substr(colon + 1)).value_or(-1);
+    TRY(const auto text, view.string("offsets"));
+    const auto words = split(text, ' ');
+    std::vector<Checkpoint> checkpoints(words.size() / kMembers.size());
+    bool is_valid = time >= 0 && time <= kLatest && words.size() % kMembers.size() == 0;
+    for (std::size_t i = 0; is_valid && i < words.size(); ++i) {
+        const auto offset = parse_integer(words[i]).value_or(-1);
+        checkpoints[i / kMembers.size()].*kMembers.at(i % kMembers.size()) = offset;
+        is_valid = offset >= 0;
+    }
+    if (!is_valid) {
+        return fail(ErrorKind::invalid, "/offsets: must be four offsets for each partition");
+    }
+    state.history[rest.substr(0, colon)][time] = std::move(checkpoints);
     return {};
 }
 
@@ -106,10 +144,11 @@ Result<void> read_state_record(const std::string& key, const std::string& text,
     const auto kind = key.substr(0, key.find(':'));
     const auto rest = key.substr(std::min(key.size(), kind.size() + 1));
     return kind == "mirror"     ? read_definition(view, state.definition)
-           : kind == "phase"    ? read_phase(view, state.phase)
+           : kind == "phase"    ? read_phase(view, state)
            : kind == "reading"  ? read_reading(view, state.reading)
            : kind == "topic"    ? read_mirrored_topic(view, state.topics[rest])
            : kind == "progress" ? read_progress(view, state.progress[rest])
+           : kind == "history"  ? read_checkpoints(view, rest, state)
            : kind == "group"    ? read_positions(view, rest, state.groups)
            : kind == "given"    ? read_positions(view, rest, state.given)
                                 : Result<void>();
@@ -121,6 +160,12 @@ Json::Value object_of(std::initializer_list<std::pair<const char*, Json::Value>>
         out[name] = value;
     }
     return out;
+}
+
+void add_unless_zero(Json::Value& out, const char* name, std::int64_t value) {
+    if (value != 0) {
+        out[name] = value;
+    }
 }
 
 }  // namespace
@@ -176,6 +221,14 @@ Result<MirrorState> parse_state(const std::string& name, const Records& records)
     return state;
 }
 
+void end_abandoned_cutover(MirrorState& state, Millis now) {
+    constexpr Millis kLongest = 300'000;
+    if (state.phase == Phase::cutting_over && state.phase_since > 0 &&
+        now - state.phase_since > kLongest) {
+        state.phase = Phase::copying;
+    }
+}
+
 std::int32_t partition_of_key(std::string_view key) {
     return key.contains(':') ? 1 : 0;
 }
@@ -188,8 +241,10 @@ void put(Records& records, const Definition& definition) {
                                            {"user", definition.user}}));
 }
 
-void put(Records& records, Phase phase) {
-    records["phase"] = to_json(object_of({{"phase", std::string(to_string(phase))}}));
+void put(Records& records, Phase phase, Millis since) {
+    auto out = object_of({{"phase", std::string(to_string(phase))}});
+    add_unless_zero(out, "since", since);
+    records["phase"] = to_json(out);
 }
 
 void put(Records& records, const Reading& reading) {
@@ -208,21 +263,52 @@ void put(Records& records, const Reading& reading) {
 }
 
 void put(Records& records, const std::string& id, const MirroredTopic& topic) {
-    records["topic:" + id] = to_json(object_of({{"name", topic.name},
-                                                {"source_id", topic.source_id},
-                                                {"partitions", topic.partitions},
-                                                {"tombstone_ms", topic.tombstone_ms},
-                                                {"created", topic.is_created},
-                                                {"append_time", topic.has_append_time}}));
+    auto out = object_of({{"name", topic.name},
+                          {"source_id", topic.source_id},
+                          {"partitions", topic.partitions},
+                          {"tombstone_ms", topic.tombstone_ms},
+                          {"created", topic.is_created},
+                          {"append_time", topic.has_append_time}});
+    for (const auto& [key, setting] : topic.deferred) {
+        out["deferred"].append(
+            object_of({{"key", key}, {"during", setting.during}, {"after", setting.after}}));
+    }
+    records["topic:" + id] = to_json(out);
 }
 
 void put(Records& records, const std::string& id, const TopicProgress& progress) {
     auto out = object_of({{"deleted", progress.deleted}, {"doubt", progress.doubt}});
-    for (const auto& [done, waits_since, target_end] : progress.partitions) {
-        out["partitions"].append(
-            object_of({{"done", done}, {"waits", waits_since}, {"target_end", target_end}}));
+    add_unless_zero(out, "began", progress.began);
+    for (const auto& partition : progress.partitions) {
+        auto& entry = out["partitions"].append(object_of({{"done", partition.done},
+                                                          {"waits", partition.waits_since},
+                                                          {"target_end", partition.target_end}}));
+        add_unless_zero(entry, "behind", partition.behind_since);
+        add_unless_zero(entry, "tombstones", static_cast<std::int64_t>(partition.tombstones));
+        add_unless_zero(entry, "expiring", partition.expiring);
+        add_unless_zero(entry, "expired", partition.expired);
+        add_unless_zero(entry, "explained_start", partition.explained_start);
+        if (partition.may_differ) {
+            entry["may_differ"] = true;
+        }
     }
     records["progress:" + id] = to_json(out);
+}
+
+void put(Records& records, const std::string& id, const History& history, const Records& stored) {
+    const auto prefix = "history:" + id + ":";
+    for (auto old = stored.lower_bound(prefix);
+         old != stored.end() && old->first.starts_with(prefix); ++old) {
+        records[old->first] = "";
+    }
+    for (const auto& [time, checkpoints] : history) {
+        std::string text;
+        for (const auto& [source_end, target_end, copied, untouched] : checkpoints) {
+            text += fmt::format("{}{} {} {} {}", text.empty() ? "" : " ", source_end, target_end,
+                                copied, untouched);
+        }
+        records[prefix + std::to_string(time)] = to_json(object_of({{"offsets", text}}));
+    }
 }
 
 void put(Records& records, const char* kind, const GroupPositions& groups,

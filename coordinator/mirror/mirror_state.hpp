@@ -55,6 +55,14 @@ struct Reading {
     std::vector<Problem> problems = {};
 };
 
+// A topic setting that has another value while the mirror copies.
+struct DeferredSetting {
+    std::string during;
+    std::string after;  // If it is empty, the target's default applies.
+    bool operator==(const DeferredSetting&) const = default;
+};
+using DeferredSettings = std::map<std::string, DeferredSetting>;
+
 struct MirroredTopic {
     std::string name;
     std::string source_id;  // It is empty if the source has no topic IDs.
@@ -62,18 +70,44 @@ struct MirroredTopic {
     std::int64_t tombstone_ms = 0;  // This is the delete.retention.ms of a compacted source topic.
     bool is_created = false;        // The mirror has created it, and lifted its timestamp limits.
     bool has_append_time = false;
+    DeferredSettings deferred = {};
 };
+
+// Whether the copy has reached every tombstone before the source could remove it. It is unknown
+// for what 0.3.0 has copied.
+enum class Tombstones : std::uint8_t { in_time, unknown, late };
 
 struct TopicProgress {
     struct Partition {
         std::int64_t done = 0;  // No committed record below this offset remains to be copied.
         Millis waits_since = 0;
         std::int64_t target_end = 0;
+        // What was written before this time is done. 0 stands for the time of the last reading.
+        Millis behind_since = 0;
+        Tombstones tombstones = Tombstones::in_time;
+        std::int64_t expiring = 0;  // The source's retention is about to delete what is below.
+        std::int64_t expired = 0;   // It has deleted offsets below this one before they were done.
+        // These two are only for a compacted topic. The retention of both clusters explains a log
+        // start up to the first. The second is set once the offsets suggest a purge on the source,
+        // or another writer on the target.
+        std::int64_t explained_start = 0;
+        bool may_differ = false;
     };
     std::vector<Partition> partitions = {};
-    std::int64_t deleted = 0;  // The source has deleted so many offsets before they were done.
+    std::int64_t deleted = 0;  // So many offsets were deleted in another way before they were done.
     std::string doubt = {};    // This is why the copy may lack records that the source has.
+    Millis began = 0;          // Nothing was copied before. It is 0 in a record of 0.3.0.
 };
+
+// The offsets of one partition at an earlier reading.
+struct Checkpoint {
+    std::int64_t source_end = 0;
+    std::int64_t target_end = 0;
+    std::int64_t copied = 0;     // MirrorMaker had stored that all below this offset is copied.
+    std::int64_t untouched = 0;  // The records from this source offset on were copied only later.
+};
+// Each reading has an entry for each partition of the topic.
+using History = std::map<Millis, std::vector<Checkpoint>>;
 
 using Positions = std::map<std::int32_t, Position>;
 // The keys are the group and the ID of the target topic.
@@ -83,9 +117,11 @@ struct MirrorState {
     std::string name;
     Definition definition = {};
     Phase phase = Phase::copying;
+    Millis phase_since = 0;
     Reading reading = {};
     std::map<std::string, MirroredTopic> topics = {};  // The key is the ID of the target topic.
     std::map<std::string, TopicProgress> progress = {};
+    std::map<std::string, History> history = {};
     GroupPositions groups = {};
     GroupPositions given = {};
 };
@@ -95,13 +131,17 @@ using Records = std::map<std::string, std::string>;
 
 // Errors: not_found, invalid.
 Result<MirrorState> parse_state(const std::string& name, const Records& records);
+// A cutover that was killed cannot take its phase back, so that phase ends by itself.
+void end_abandoned_cutover(MirrorState& state, Millis now);
 std::int32_t partition_of_key(std::string_view key);
 
 void put(Records& records, const Definition& definition);
-void put(Records& records, Phase phase);
+void put(Records& records, Phase phase, Millis since);
 void put(Records& records, const Reading& reading);
 void put(Records& records, const std::string& id, const MirroredTopic& topic);
 void put(Records& records, const std::string& id, const TopicProgress& progress);
+// What `stored` has of this topic's history, and `history` lacks, is removed.
+void put(Records& records, const std::string& id, const History& history, const Records& stored);
 // `kind` is "group" or "given". What `earlier` has and `groups` lacks is removed.
 void put(Records& records, const char* kind, const GroupPositions& groups,
          const GroupPositions& earlier);

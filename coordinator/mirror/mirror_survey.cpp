@@ -3,27 +3,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <ranges>
 
 #include "common/base/plural.hpp"
-#include "common/base/text.hpp"
-#include "common/kafka/list_offsets.hpp"
 #include "coordinator/mirror/maker_settings.hpp"
-#include "coordinator/mirror/mirror_report.hpp"
 
 namespace ballast::mirror {
-namespace {
-
-void forget_partition(GroupPositions& groups, const std::string& id, std::int32_t number) {
-    for (auto& [group, topics] : groups) {
-        const auto topic = topics.find(id);
-        if (topic != topics.end() && topic->second.erase(number) > 0 && topic->second.empty()) {
-            topics.erase(topic);
-        }
-    }
-}
-
-}  // namespace
 
 Result<NamePattern> NamePattern::parse(const std::string& text, const char* option) {
     static const boost::regex kComma(R"(\s*,\s*(?![^{]*\}))");
@@ -46,73 +30,128 @@ bool NamePattern::matches(const std::string& name) const {
     }
 }
 
+Result<MovedGroups> read_moved_groups(MirrorCluster& source, const std::string& pattern,
+                                      const std::set<std::string>& topics) {
+    TRY(const auto wanted, NamePattern::parse(pattern, "--groups"));
+    TRY(auto groups, source.groups());
+    MovedGroups moved;
+    for (auto& group : groups) {
+        moved.all_names.insert(group.name);
+        bool reads_one = false;
+        for (const auto& partition : group.partitions) {
+            moved.read_topics.insert(partition.topic);
+            reads_one = reads_one || topics.contains(partition.topic);
+        }
+        if (!reads_one || !wanted.matches(group.name)) {
+            continue;
+        }
+        if (group.type == kafka::GroupType::share) {
+            moved.share_groups.push_back(group.name);
+        } else {
+            moved.groups.push_back(std::move(group));
+        }
+    }
+    return moved;
+}
+
+std::vector<MirrorState> read_other_mirrors(MirrorCluster& target, const std::string& name) {
+    std::vector<std::string> names;
+    for (const auto& [topic, unused] : target.topics()) {
+        if (const auto other = mirror_of(topic); other && *other != name) {
+            names.push_back(*other);
+        }
+    }
+    std::vector<MirrorState> others;
+    for (const auto& other : names) {
+        if (auto state = MirrorStore(other).load(target)) {
+            others.push_back(std::move(*state));
+        }
+    }
+    return others;
+}
+
+const kafka::Topic* copy_of(const MirrorState& state, const MirrorCluster& target,
+                            const std::string& id) {
+    const auto topic = state.topics.find(id);
+    const auto* const copy =
+        topic == state.topics.end() ? nullptr : target.find(topic->second.name);
+    return copy != nullptr && id_of(*copy) == id ? copy : nullptr;
+}
+
+bool is_repartition_topic(std::string_view topic) {
+    return topic.ends_with("-repartition") || topic.ends_with("-subscription-registration-topic") ||
+           topic.ends_with("-subscription-response-topic");
+}
+
 Result<void> MirrorSurvey::compare_topics() {
-    TRY(const auto pattern, NamePattern::parse(state_.definition.topics, "--topics"));
-    std::vector<std::string> recreated;
-    std::vector<std::string> deleted;
-    std::vector<std::string> replaced;
-    std::vector<std::string> grown;
+    TRY(const auto pattern, NamePattern::parse(state.definition.topics, "--topics"));
     std::set<std::string> known;
-    for (const auto& [id, topic] : state_.topics) {
+    for (const auto& [id, topic] : state.topics) {
         known.insert(topic.name);
-        const auto* const original = source_.find(topic.name);
-        const auto* const copy = target_.find(topic.name);
+        const auto* const original = source.find(topic.name);
+        const auto* const copy = target.find(topic.name);
         if (original == nullptr) {
-            deleted.push_back(topic.name);
+            problems.push_back(
+                {kRecordsLost,
+                 "these topics were deleted on the source, or its login may no longer see them",
+                 topic.name});
         } else if ((!topic.source_id.empty() && id_of(*original) != topic.source_id) ||
                    std::ssize(original->partitions) < topic.partitions) {
-            recreated.push_back(topic.name);
+            problems.push_back({kTopicRecreated,
+                                "these topics were recreated on the source, so they are no longer "
+                                "copied, and their copies may end with some of the new records",
+                                topic.name});
         } else if (copy == nullptr || id_of(*copy) != id) {
-            replaced.push_back(topic.name);
+            problems.push_back({kNotCopied,
+                                "these topics were deleted or replaced on the target, or the "
+                                "mirror's user may not see them",
+                                topic.name});
         } else {
             topics[id] = topic;
             if (std::ssize(original->partitions) > topic.partitions) {
-                grown.push_back(topic.name);
+                problems.push_back({kNotCopied, "these topics have new partitions", topic.name});
             }
             continue;
         }
         dropped.insert(id);
     }
-    std::vector<std::string> added;
-    for (const auto& [name, topic] : source_.topics()) {
-        if (!known.contains(name) && !kafka::is_internal(topic) && pattern.matches(name)) {
-            (can_be_mirrored(name) ? added : reserved).push_back(name);
+    for (const auto& [name, topic] : source.topics()) {
+        if (known.contains(name) || kafka::is_internal(topic) || !pattern.matches(name)) {
+            continue;
+        }
+        if (can_be_mirrored(name)) {
+            problems.push_back({kNotCopied, "these topics are new", name});
+        } else {
+            reserved.push_back(name);
         }
     }
-    add_problem(
-        problems, kTopicRecreated,
-        "these topics were recreated on the source, so they are no longer copied, and their "
-        "copies may end with some of the new records",
-        recreated);
-    add_problem(problems, kRecordsLost,
-                "these topics were deleted on the source, or its login may no longer see them",
-                deleted);
-    add_problem(problems, kNotCopied,
-                "these topics were deleted or replaced on the target, or the mirror's user may not "
-                "see them",
-                replaced);
-    add_problem(problems, kNotCopied, "these topics have new partitions", grown);
-    add_problem(problems, kNotCopied, "these topics are new", added);
     return {};
 }
 
 // The order of the requests is the one that CopiedPartition needs.
 Result<void> MirrorSurvey::take_samples(const CompactedTopic& offsets) {
+    std::vector<std::string> names;
     std::vector<PartitionName> all;
     for (const auto& [id, topic] : topics) {
+        names.push_back(topic.name);
         std::ranges::move(partitions_of(topic.name, topic.partitions), std::back_inserter(all));
     }
-    TRY(const auto target_ends, target_.offsets(all, kafka::kLatestOffset));
-    TRY(const auto target_starts, target_.offsets(all, kafka::kEarliestOffset));
-    TRY(const auto starts, source_.offsets(all, kafka::kEarliestOffset));
-    TRY(const auto stable, source_.offsets(all, kStableOffset));
-    TRY(const auto ends, source_.offsets(all, kafka::kLatestOffset));
+    TRY(const auto target_ends, target.offsets(all, kafka::kLatestOffset));
+    TRY(const auto target_starts, target.offsets(all, kafka::kEarliestOffset));
+    TRY(const auto starts, source.offsets(all, kafka::kEarliestOffset));
+    TRY(const auto stable, source.offsets(all, kStableOffset));
+    TRY(const auto ends, source.offsets(all, kafka::kLatestOffset));
+    TRY(auto originals, source.settings(names, cleanup_keys()));
+    TRY(auto copies, target.settings(names, cleanup_keys()));
     for (const auto& [id, topic] : topics) {
+        auto& sample = samples[id] = {.source = cleanup_of(originals[topic.name]),
+                                      .target = cleanup_of(copies[topic.name]),
+                                      .is_repartition = is_repartition_topic(topic.name)};
         for (const auto& name : partitions_of(topic.name, topic.partitions)) {
             // A position without progress is that of an earlier topic of this name.
-            samples[id].push_back(
+            sample.partitions.push_back(
                 {.last_copied =
-                     state_.progress.contains(id)
+                     state.progress.contains(id)
                          ? last_copied(offsets.values(), position_key(name.first, name.second))
                          : std::nullopt,
                  .target_start = target_starts.at(name),
@@ -125,244 +164,164 @@ Result<void> MirrorSurvey::take_samples(const CompactedTopic& offsets) {
     return {};
 }
 
-CopiedPartition MirrorSurvey::partition_of(const std::string& id, std::int32_t number) {
-    const PartitionName name{topics.at(id).name, number};
-    const auto& sample = samples.at(id).at(static_cast<std::size_t>(number));
+// Only a reading before a deletion can tell that the records were old. Without an answer, their
+// deletion counts as a loss.
+void MirrorSurvey::find_expiring_records() {
+    constexpr Millis kAhead = 60'000;
+    PartitionOffsets times;
+    std::map<PartitionName, PartitionSample*> asked;
+    for (auto& [id, topic] : samples) {
+        for (const auto& name : partitions_of(topics[id].name, topics[id].partitions)) {
+            auto& sample = topic.partitions[static_cast<std::size_t>(name.second)];
+            const auto first = topic.source.compacts ? 0 : sample.last_copied.value_or(-1) + 1;
+            if (topic.source.ms < began && std::max(first, sample.start) < sample.stable) {
+                times[name] = began + kAhead - topic.source.ms;
+                asked[name] = &sample;
+            }
+        }
+    }
+    for (const auto& [name, offset] : source.offsets(times).value_or(PartitionOffsets())) {
+        asked[name]->expiring = offset < 0 ? asked[name]->end : offset;
+    }
+}
+
+const History& MirrorSurvey::history_of(const std::string& id) const {
+    static const History kNone;
+    const auto history = state.history.find(id);
+    return history == state.history.end() || !state.progress.at(id).doubt.empty() ? kNone
+                                                                                  : history->second;
+}
+
+CopiedPartition MirrorSurvey::logs_of(const SurveyedPartition& partition) {
+    const auto& sample = *partition.sample;
+    const auto floor_of = [history = &history_of(partition.id),
+                           number = partition.name.second](std::int64_t offset) {
+        return bounds_of(*history, static_cast<std::size_t>(number), offset).floor;
+    };
     return {.last_copied = sample.last_copied,
-            .target = target_.log_of(name, sample.target_start, sample.target_end),
-            .source = source_.log_of(name, sample.start, sample.stable)};
+            .target = target.log_of(partition.name, sample.target_start, sample.target_end),
+            .source = source.log_of(partition.name, sample.start, sample.stable),
+            .is_compacted = partition.topic->target.compacts || partition.topic->source.compacts ||
+                            !state.progress.at(partition.id).doubt.empty(),
+            .floor_of = floor_of};
 }
 
 // Aborted records and transaction markers are never copied, so they are passed over here.
-Result<void> MirrorSurvey::find_oldest_records(Millis now, bool is_thorough) {
-    constexpr std::size_t kMostFetches = 200;
-    std::vector<std::tuple<bool, std::int64_t, std::string, std::int32_t>> waiting;
-    for (const auto& [id, partitions] : samples) {
-        for (std::size_t i = 0; i < partitions.size(); ++i) {
-            const auto& [done, waits_since, target_end] = state_.progress[id].partitions[i];
-            if (done < partitions[i].stable) {
-                waiting.emplace_back(waits_since == now, done - partitions[i].stable, id, i);
-            }
+Result<void> MirrorSurvey::find_oldest_records(bool is_thorough) {
+    constexpr std::size_t kMostPartitions = 200;
+    std::vector<std::tuple<bool, std::int64_t, PartitionName>> waiting;
+    for (const auto& [name, partition] : partitions) {
+        if (const auto lead = partition.progress->done - partition.sample->stable; lead < 0) {
+            waiting.emplace_back(partition.progress->waits_since == began, lead, name);
         }
     }
     std::ranges::sort(waiting);
-    waiting.resize(is_thorough ? waiting.size() : std::min(waiting.size(), kMostFetches));
-    for (const auto& [has_moved, lead, id, number] : waiting) {
-        const auto at = static_cast<std::size_t>(number);
-        auto& [done, waits_since, target_end] = state_.progress[id].partitions[at];
-        const auto found = first_record(partition_of(id, number).source, done);
-        if (!found && !is_thorough) {
-            continue;  // A quota may throttle it, and the lag remains an upper bound.
+    waiting.resize(is_thorough ? waiting.size() : std::min(waiting.size(), kMostPartitions));
+    PartitionOffsets from;
+    for (const auto& [has_moved, lead, name] : waiting) {
+        from[name] = partitions.at(name).progress->done;
+    }
+    source.prefetch(from);
+    for (const auto& [name, done] : from) {
+        const auto& partition = partitions.at(name);
+        const auto found = first_record(logs_of(partition).source, done);
+        // The lag then remains an upper bound.
+        if (!found && is_unreadable(found.error())) {
+            continue;
         }
-        TRY(const auto oldest, found);
-        done = oldest ? oldest->offset : samples[id][at].stable;
-        waits_since = done < samples[id][at].end ? waits_since : 0;
+        if (!found) {
+            return is_thorough ? std::unexpected(found.error()) : Result<void>();
+        }
+        const auto& oldest = *found;
+        auto& progress = *partition.progress;
+        progress.done = oldest ? oldest->offset : partition.sample->stable;
+        if (progress.done >= partition.sample->end) {
+            progress.waits_since = progress.behind_since = 0;
+        }
         if (oldest && oldest->timestamp >= 0) {
-            seconds = std::max(seconds, (now - oldest->timestamp) / 1000);
+            seconds = std::max(seconds, (began - oldest->timestamp) / 1000);
         }
     }
     return {};
 }
 
-void MirrorSurvey::sum_up(Millis now) {
+void MirrorSurvey::sum_up() {
     std::multimap<Millis, std::string> waiting;
-    for (const auto& [id, partitions] : samples) {
-        for (std::size_t i = 0; i < partitions.size(); ++i) {
-            const auto& [done, waits_since, target_end] = state_.progress[id].partitions[i];
-            const auto name = fmt::format("{}-{}", topics[id].name, i);
-            if (done < partitions[i].end) {
-                records += partitions[i].end - done;
-                waiting.emplace(waits_since, name);
-            }
-            if (partitions[i].stable < partitions[i].end) {
-                in_transaction.push_back(name);
-            }
+    for (const auto& [name, partition] : partitions) {
+        if (partition.progress->done < partition.sample->end) {
+            records += partition.sample->end - partition.progress->done;
+            waiting.emplace(partition.progress->waits_since, to_string(name));
+        }
+        if (partition.sample->stable < partition.sample->end) {
+            in_transaction.push_back(to_string(name));
         }
     }
     for (const auto& [since, name] : waiting) {
-        stalled_seconds = std::max(stalled_seconds, (now - since) / 1000);
+        stalled_seconds = std::max(stalled_seconds, (began - since) / 1000);
         behind.push_back(name);
     }
     seconds = std::max(seconds, stalled_seconds);
-    std::vector<std::string> lost;
-    std::vector<std::string> doubted;
-    for (const auto& [id, topic] : state_.topics) {
-        const auto progress = state_.progress.find(id);
-        if (progress != state_.progress.end() && progress->second.deleted > 0) {
-            lost.push_back(
-                fmt::format("{} (the source has deleted up to {} before they were copied)",
-                            topic.name, counted(progress->second.deleted, "record")));
+    for (const auto& [id, topic] : state.topics) {
+        const auto progress = state.progress.find(id);
+        if (progress != state.progress.end() && progress->second.deleted > 0) {
+            problems.push_back(
+                {kRecordsLost, "these copies may be incomplete", topic.name,
+                 fmt::format("{} (the source has deleted up to {} before they were copied)",
+                             topic.name, counted(progress->second.deleted, "record"))});
         }
-        if (progress != state_.progress.end() && !progress->second.doubt.empty()) {
-            doubted.push_back(fmt::format("{} ({})", topic.name, progress->second.doubt));
+        if (progress != state.progress.end() && !progress->second.doubt.empty()) {
+            problems.push_back({kCopyIncomplete, "these copies may differ from the source",
+                                topic.name,
+                                fmt::format("{} ({})", topic.name, progress->second.doubt)});
         }
     }
-    add_problem(problems, kRecordsLost, "these copies may be incomplete", lost);
-    add_problem(problems, kCopyIncomplete, "these copies may differ from the source", doubted);
 }
 
-Result<void> MirrorSurvey::measure(CompactedTopic& offsets, Millis now, bool is_thorough) {
-    TRY_VOID(source_.read_topics({.all = true, .names = {}}));
-    TRY_VOID(target_.read_topics({.all = true, .names = {}}));
+Result<void> MirrorSurvey::measure(CompactedTopic& offsets, bool is_thorough) {
+    began = target.now();
+    TRY_VOID(source.read_topics({.all = true, .names = {}}));
+    TRY_VOID(target.read_topics({.all = true, .names = {}}));
     TRY_VOID(compare_topics());
-    TRY_VOID(offsets.refresh(target_));
+    TRY_VOID(offsets.refresh(target));
     TRY_VOID(take_samples(offsets));
-    for (const auto& [id, topic] : topics) {
-        advance_progress(state_.progress[id], topic, samples[id], state_.reading.measured, now);
+    find_expiring_records();
+    const ReadingTimes times{state.reading.measured, began, target.now()};
+    for (const auto& [id, sample] : samples) {
+        auto& progress = state.progress[id];
+        advance_progress(progress, sample, state.history[id], times);
+        for (const auto& name : partitions_of(topics[id].name, topics[id].partitions)) {
+            const auto number = static_cast<std::size_t>(name.second);
+            partitions[name] = {name, id, &sample, &sample.partitions[number],
+                                &progress.partitions[number]};
+        }
     }
-    TRY_VOID(find_oldest_records(now, is_thorough));
-    sum_up(now);
+    for (const auto& id : dropped) {
+        if (const auto progress = state.progress.find(id); progress != state.progress.end()) {
+            suspend_progress(progress->second, times);
+        }
+    }
+    TRY_VOID(find_oldest_records(is_thorough));
+    sum_up();
     return {};
 }
 
-Result<std::vector<Group>> read_mirrored_groups(MirrorCluster& source, const std::string& pattern,
-                                                const std::set<std::string>& topics) {
-    TRY(const auto wanted, NamePattern::parse(pattern, "--groups"));
-    TRY(auto groups, source.groups());
-    for (auto& group : groups) {
-        std::erase_if(group.partitions,
-                      [&](const auto& one) { return !topics.contains(one.topic); });
-    }
-    std::erase_if(groups, [&](const Group& group) {
-        return group.partitions.empty() || group.type == kafka::GroupType::share ||
-               !wanted.matches(group.name);
-    });
-    return groups;
-}
-
-Result<std::vector<Group>> MirrorSurvey::read_groups() {
+Result<MovedGroups> MirrorSurvey::read_groups() {
     std::set<std::string> names;
-    for (const auto& [id, topic] : state_.topics) {
+    for (const auto& [id, topic] : state.topics) {
         names.insert(topic.name);
     }
-    TRY(auto groups, read_mirrored_groups(source_, state_.definition.groups, names));
-    TRY(const auto wanted, NamePattern::parse(state_.definition.groups, "--groups"));
+    TRY(auto moved, read_moved_groups(source, state.definition.groups, names));
+    TRY(const auto wanted, NamePattern::parse(state.definition.groups, "--groups"));
     // Kafka deletes the offsets with their topic, but the groups can still read its copy.
-    for (const auto& [name, positions] : state_.groups) {
+    for (const auto& [name, positions] : state.groups) {
         const bool reads_dropped = std::ranges::any_of(
             positions, [&](const auto& entry) { return dropped.contains(entry.first); });
         if (reads_dropped && wanted.matches(name) &&
-            std::ranges::count(groups, name, &Group::name) == 0) {
-            groups.emplace_back().name = name;
+            std::ranges::count(moved.groups, name, &Group::name) == 0) {
+            moved.groups.emplace_back().name = name;
         }
     }
-    return groups;
-}
-
-std::vector<std::string> MirrorSurvey::topic_names() const {
-    std::vector<std::string> names;
-    names.reserve(topics.size());
-    for (const auto& [id, topic] : topics) {
-        names.push_back(topic.name);
-    }
-    return names;
-}
-
-Result<GroupPositions> MirrorSurvey::translate_groups(const std::vector<Group>& groups,
-                                                      TranslationPass& pass) {
-    std::map<PartitionName, std::multimap<std::int64_t, std::string>> readers;
-    GroupPositions translated;
-    for (const auto& group : groups) {
-        translated[group.name] = state_.groups[group.name];
-        std::erase_if(translated[group.name],
-                      [&](const auto& entry) { return !state_.topics.contains(entry.first); });
-        for (const auto& partition : group.partitions) {
-            if (partition.committed) {
-                readers[{partition.topic, partition.partition}].emplace(*partition.committed,
-                                                                        group.name);
-            }
-        }
-    }
-    TRY(auto settings, target_.settings(topic_names(), {"cleanup.policy"}));
-    const auto first = std::pair(std::exchange(pass.next_topic, ""), pass.next_partition);
-    bool has_begun = false;
-    for (const auto& [id, topic] : topics) {
-        // Once a log has shrunk, its offsets can stand for other records than before.
-        const bool trusts_earlier = state_.progress[id].doubt.empty();
-        for (const auto& name : partitions_of(topic.name, topic.partitions)) {
-            if (std::pair(id, name.second) < first) {
-                continue;
-            }
-            if (std::exchange(has_begun, true) && SystemClock().steady() > pass.until) {
-                pass.next_topic = id;
-                pass.next_partition = name.second;
-                return translated;
-            }
-            forget_partition(translated, id, name.second);
-            auto partition = partition_of(id, name.second);
-            partition.is_compacted = settings[topic.name]["cleanup.policy"] != "delete";
-            partition.most_records = pass.most_records;
-            for (const auto& [committed, group] : readers[name]) {
-                TRY(translated[group][id][name.second],
-                    translate(partition, committed,
-                              trusts_earlier ? state_.groups[group][id][name.second] : Position{}));
-            }
-        }
-    }
-    return translated;
-}
-
-Result<std::vector<std::string>> MirrorSurvey::find_other_ends() {
-    std::vector<std::string> differing;
-    for (const auto& [id, topic] : topics) {
-        for (const auto& name : partitions_of(topic.name, topic.partitions)) {
-            const auto [copied, target, source, is_compacted, most] = partition_of(id, name.second);
-            TRY(const auto original, first_record(source, copied.value_or(source.end)));
-            TRY(const auto copy, first_record(target, target.end - 1));
-            // Either cluster may have deleted that record by its retention.
-            const bool is_kept = original && original->offset == copied;
-            if ((!copied && copy) ||
-                (is_kept && (copy ? !is_copy_of(*copy, *original) : target.end == 0))) {
-                differing.push_back(to_string(name));
-            }
-        }
-    }
-    return differing;
-}
-
-// The clusters delete at different moments, so a record that has expired on both does not count.
-Result<std::vector<std::string>> MirrorSurvey::find_expired_copies(Millis now) {
-    std::vector<std::string> expired;
-    TRY(auto settings, source_.settings(topic_names(), {"retention.ms"}));
-    for (const auto& [id, topic] : topics) {
-        const auto kept = parse_integer(settings[topic.name]["retention.ms"]).value_or(-1);
-        for (const auto& name : partitions_of(topic.name, topic.partitions)) {
-            const auto partition = partition_of(id, name.second);
-            if (partition.target.start == 0) {
-                continue;
-            }
-            TRY(const auto from,
-                partition.source.find_time(kept < 0 ? 0 : std::max<Millis>(now - kept, 0)));
-            TRY(const auto original,
-                first_record(partition.source, from < 0 ? partition.source.end : from));
-            TRY(const auto oldest, first_record(partition.target, 0));
-            if (original && original->offset <= partition.last_copied &&
-                (!oldest || oldest->timestamp > original->timestamp)) {
-                expired.push_back(to_string(name));
-            }
-        }
-    }
-    return expired;
-}
-
-Result<std::vector<std::string>> MirrorSurvey::find_shorter_retention() {
-    const std::vector<std::string> keys{"cleanup.policy", "retention.ms", "retention.bytes"};
-    TRY(auto originals, source_.settings(topic_names(), keys));
-    TRY(auto copies, target_.settings(topic_names(), keys));
-    const auto limit = [](Settings& settings, const std::string& key) {
-        const auto value = parse_integer(settings[key]).value_or(-1);
-        return value >= 0 && settings["cleanup.policy"].contains("delete") ? value : INT64_MAX;
-    };
-    std::vector<std::string> shorter;
-    for (auto& [name, original] : originals) {
-        for (const auto& key : keys | std::views::drop(1)) {
-            if (const auto kept = limit(original, key); limit(copies[name], key) < kept) {
-                shorter.push_back(
-                    fmt::format("{} (it needs {}={})", name, key, kept == INT64_MAX ? -1 : kept));
-            }
-        }
-    }
-    return shorter;
+    return moved;
 }
 
 }  // namespace ballast::mirror

@@ -1,10 +1,11 @@
-// One measurement of a mirror from both clusters, and the translation of its groups. It blocks.
+// One measurement of a mirror from both clusters. It blocks.
 #pragma once
 
 #include <boost/regex.hpp>
 #include <set>
 
 #include "coordinator/mirror/compacted_topic.hpp"
+#include "coordinator/mirror/mirror_report.hpp"
 #include "coordinator/mirror/progress.hpp"
 
 namespace ballast::mirror {
@@ -19,61 +20,72 @@ class NamePattern {
     boost::regex pattern_;
 };
 
-struct TranslationPass {
-    std::int64_t most_records = 0;
-    // Partitions that are not reached by then keep their positions, and the next call begins there.
-    SteadyTime until = SteadyTime::max();
-    std::string next_topic = {};  // It is empty once the pass is complete.
-    std::int32_t next_partition = 0;
+// The source's groups that match a mirror's pattern and read one of its topics.
+struct MovedGroups {
+    std::vector<Group> groups = {};  // They have their offsets in all topics.
+    std::vector<std::string> share_groups = {};
+    std::set<std::string> read_topics = {};  // These two are of all groups, moved or not.
+    std::set<std::string> all_names = {};
 };
+Result<MovedGroups> read_moved_groups(MirrorCluster& source, const std::string& pattern,
+                                      const std::set<std::string>& topics);
 
-// Returns the source's groups that match the pattern and read one of the topics.
-Result<std::vector<Group>> read_mirrored_groups(MirrorCluster& source, const std::string& pattern,
-                                                const std::set<std::string>& topics);
+// Returns the other mirrors of the target, as far as they can be read.
+std::vector<MirrorState> read_other_mirrors(MirrorCluster& target, const std::string& name);
+
+// Returns null unless the target still has the topic that the mirror knows by this ID.
+const kafka::Topic* copy_of(const MirrorState& state, const MirrorCluster& target,
+                            const std::string& id);
+
+bool is_repartition_topic(std::string_view topic);
+
+// One partition of a survey. The pointers are valid as long as the survey.
+struct SurveyedPartition {
+    PartitionName name;
+    std::string id;  // It is that of the target topic.
+    const TopicSample* topic = nullptr;
+    const PartitionSample* sample = nullptr;
+    TopicProgress::Partition* progress = nullptr;
+};
 
 class MirrorSurvey {
   public:
     // All three outlive the survey, which updates the state's progress.
-    MirrorSurvey(MirrorCluster& source, MirrorCluster& target, MirrorState& state)
-        : source_(source), target_(target), state_(state) {}
+    MirrorSurvey(MirrorCluster& source_cluster, MirrorCluster& target_cluster, MirrorState& mirror)
+        : source(source_cluster), target(target_cluster), state(mirror) {}
 
     // `offsets` is MirrorMaker's topic. Without `is_thorough`, it looks for the oldest record only
     // in the partitions that stand still and in those that are furthest behind.
-    Result<void> measure(CompactedTopic& offsets, Millis now, bool is_thorough);
+    Result<void> measure(CompactedTopic& offsets, bool is_thorough);
+    Result<MovedGroups> read_groups();
+    CopiedPartition logs_of(const SurveyedPartition& partition);
+    // The history says nothing about a topic whose log has shrunk, so it is then empty.
+    const History& history_of(const std::string& id) const;
 
+    MirrorCluster& source;
+    MirrorCluster& target;
+    MirrorState& state;
+
+    Millis began = 0;
     // These are the topics that both clusters still have as they were, by their target IDs.
     std::map<std::string, MirroredTopic> topics;
     std::set<std::string> dropped;  // These are the other IDs, also if the measurement then fails.
-    std::map<std::string, std::vector<PartitionSample>> samples;
+    std::map<std::string, TopicSample> samples;
+    std::map<PartitionName, SurveyedPartition> partitions;
     std::int64_t records = 0;
     std::int64_t seconds = 0;
     std::int64_t stalled_seconds = 0;
     std::vector<std::string> behind;  // The partition that has waited longest comes first.
     std::vector<std::string> in_transaction;
     std::vector<std::string> reserved;  // These topics match, but cannot be mirrored.
-    std::vector<Problem> problems;
-
-    Result<std::vector<Group>> read_groups();
-    Result<GroupPositions> translate_groups(const std::vector<Group>& groups,
-                                            TranslationPass& pass);
-    // Returns the partitions whose last record on the target is not the last one that was copied.
-    Result<std::vector<std::string>> find_other_ends();
-    // Returns the partitions in which the target has deleted what the source's retention keeps.
-    Result<std::vector<std::string>> find_expired_copies(Millis now);
-    // Returns the topics whose retention is shorter on the target, with the source's value.
-    Result<std::vector<std::string>> find_shorter_retention();
+    TopicProblems problems;
 
   private:
-    MirrorCluster& source_;
-    MirrorCluster& target_;
-    MirrorState& state_;
-
     Result<void> compare_topics();
     Result<void> take_samples(const CompactedTopic& offsets);
-    Result<void> find_oldest_records(Millis now, bool is_thorough);
-    void sum_up(Millis now);
-    std::vector<std::string> topic_names() const;
-    CopiedPartition partition_of(const std::string& id, std::int32_t number);
+    void find_expiring_records();
+    Result<void> find_oldest_records(bool is_thorough);
+    void sum_up();
 };
 
 }  // namespace ballast::mirror

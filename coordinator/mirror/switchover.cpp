@@ -6,10 +6,9 @@
 #include <ranges>
 
 #include "common/base/plural.hpp"
-#include "common/kafka/list_offsets.hpp"
-#include "coordinator/admin/groups/group_changes.hpp"
-#include "coordinator/mirror/creation.hpp"
-#include "coordinator/mirror/mirror_report.hpp"
+#include "coordinator/mirror/group_translation.hpp"
+#include "coordinator/mirror/left_behind.hpp"
+#include "coordinator/mirror/loss_checks.hpp"
 
 namespace ballast::mirror {
 namespace {
@@ -17,14 +16,6 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr const char* kStillWritten = "SOURCE_STILL_WRITTEN";
-constexpr const char* kGroupActive = "GROUP_ACTIVE";
-constexpr const char* kGroupHasOffsets = "GROUP_HAS_OFFSETS";
-constexpr const char* kOwnOffsets =
-    "these groups have their own offsets on the target, which only --overwrite-offsets replaces";
-
-Millis millis_now() {
-    return to_millis(SystemClock().wall());
-}
 
 bool has_same_offsets(const Group& one, const Group& other) {
     return one.name == other.name && other.members.empty() &&
@@ -32,21 +23,70 @@ bool has_same_offsets(const Group& one, const Group& other) {
                               &GroupPartition::committed);
 }
 
+// Returns the partitions that have grown, as soon as there is one.
+Result<std::vector<std::string>> watch_source(const MirrorSurvey& before,
+                                              std::chrono::milliseconds time) {
+    auto& source = before.source;
+    const auto keys = std::views::keys(before.partitions);
+    const std::vector<PartitionName> all(keys.begin(), keys.end());
+    for (const auto until = source.steady() + time;; source.pause(1s)) {
+        const bool is_last = source.steady() >= until;
+        TRY(const auto ends, source.offsets(all, kafka::kLatestOffset));
+        std::vector<std::string> written;
+        for (const auto& [name, partition] : before.partitions) {
+            if (ends.at(name) != partition.sample->end) {
+                written.push_back(to_string(name));
+            }
+        }
+        if (is_last || !written.empty()) {
+            return written;
+        }
+    }
+}
+
+// Returns the partitions with records in which a group of their topic has no offset.
+std::vector<std::string> find_unplaced(const MirrorSurvey& survey,
+                                       const GroupPositions& positions) {
+    std::vector<std::string> unplaced;
+    for (const auto& [group, topics] : positions) {
+        for (const auto& [id, placed] : topics) {
+            const auto topic = survey.topics.find(id);
+            if (topic == survey.topics.end()) {
+                continue;
+            }
+            for (const auto& name : partitions_of(topic->second.name, topic->second.partitions)) {
+                const auto& sample = *survey.partitions.at(name).sample;
+                if (!placed.contains(name.second) && sample.start < sample.stable) {
+                    unplaced.push_back(group_in(group, name));
+                }
+            }
+        }
+    }
+    return unplaced;
+}
+
 }  // namespace
 
 Result<void> Switchover::enter(Phase phase) {
-    return std::exchange(state_.phase, phase) == phase ? Result<void>()
-                                                       : store_.store(target_, phase);
+    state_.phase = phase;
+    return store_.store(target_, phase, target_.now());
+}
+
+Result<MirrorState> Switchover::load_unswitched() {
+    TRY(auto state, store_.load(target_));
+    if (state.phase != Phase::copying && state.phase != Phase::cutting_over) {
+        return fail(ErrorKind::refused, "another command has switched this mirror meanwhile");
+    }
+    return state;
 }
 
 Result<void> Switchover::await_stopped_maker() {
-    const SystemClock clock;
-    for (const auto until = clock.steady() + 2min; clock.steady() < until;) {
+    for (const auto until = target_.steady() + 2min; target_.steady() < until;) {
         TRY(const bool runs, target_.has_members(state_topic(state_.name)));
         if (!runs) {
             return {};
         }
-        target_.reader().brokers().pause(250ms);
+        target_.pause(250ms);
     }
     return fail(ErrorKind::timed_out,
                 "MirrorMaker has not stopped; stop `ballast mirror run`, and repeat this command");
@@ -100,138 +140,300 @@ Result<void> Switchover::check_groups(const std::vector<Group>& groups) {
     return {};
 }
 
-Result<void> Switchover::check_records(MirrorSurvey& survey) {
-    auto problems = survey.problems;
-    add_problem(
-        problems, "NOT_CAUGHT_UP",
-        fmt::format("up to {} must still be copied from", counted(survey.records, "record")),
-        survey.behind);
-    add_problem(problems, "OPEN_TRANSACTION", "a transaction has not ended in",
-                survey.in_transaction);
-    if (survey.behind.empty()) {
-        TRY(const auto differing, survey.find_other_ends());
-        add_problem(problems, kCopyIncomplete,
-                    "the target has lost records or has another writer, because its last record "
-                    "is not the source's in",
-                    differing);
-    }
-    TRY(const auto expired, survey.find_expired_copies(millis_now()));
-    add_problem(problems, kCopyIncomplete,
-                "the target's retention has deleted records that the source keeps in", expired);
-    add_problem(outcome_.warnings, "NAME_RESERVED",
-                "these topics stay behind, because MirrorMaker reserves their names",
-                survey.reserved);
-    for (auto& problem : problems) {
-        const guard::Effect loss{.kind = guard::EffectKind::loses_records};
-        const bool is_accepted =
-            (problem.code == kRecordsLost || problem.code == kCopyIncomplete) &&
-            guard::check_consent({loss}, {.loss = options_.accepts_loss});
-        (is_accepted ? outcome_.warnings : outcome_.refusals).push_back(std::move(problem));
+Result<void> Switchover::check_accepted_topics(const MirrorCluster& source) const {
+    for (const auto& name : options_.accepts_loss_in) {
+        if (source.find(name) == nullptr && std::ranges::count(std::views::values(state_.topics),
+                                                               name, &MirroredTopic::name) == 0) {
+            return fail(ErrorKind::invalid,
+                        fmt::format("--accept-loss-in: neither the source nor the mirror has a "
+                                    "topic '{}'; give its name without a partition number",
+                                    name));
+        }
     }
     return {};
 }
 
-// Returns the partitions that have grown, as soon as there is one.
-Result<std::vector<std::string>> Switchover::watch_source(MirrorCluster& source,
-                                                          const MirrorSurvey& before,
-                                                          std::chrono::milliseconds time) {
-    PartitionOffsets known;
-    for (const auto& [id, topic] : before.topics) {
-        for (const auto& name : partitions_of(topic.name, topic.partitions)) {
-            known[name] = before.samples.at(id).at(static_cast<std::size_t>(name.second)).end;
+bool Switchover::accepts_loss_in(const std::string& topic) const {
+    const guard::Effect loss{.kind = guard::EffectKind::loses_records, .object = "topic " + topic};
+    guard::Consent consent{.loss = options_.accepts_loss};
+    if (options_.accepts_loss_in.contains(topic)) {
+        consent.effects.insert(loss.id());
+    }
+    return guard::check_consent({loss}, consent).has_value();
+}
+
+void Switchover::judge(const TopicProblems& found) {
+    TopicProblems accepted;
+    TopicProblems refused;
+    for (const auto& problem : found) {
+        const std::string_view code = problem.code;
+        if (code != kNotCopied && code != kTopicRecreated && accepts_loss_in(problem.topic)) {
+            outcome_.lost_topics.insert(problem.topic);
+            accepted.push_back(problem);
+        } else {
+            refused.push_back(problem);
         }
     }
-    const auto keys = std::views::keys(known);
-    const std::vector<PartitionName> all(keys.begin(), keys.end());
-    const SystemClock clock;
-    for (const auto until = clock.steady() + time;; source.reader().brokers().pause(1s)) {
-        const bool is_last = clock.steady() >= until;
-        TRY_VOID(source.read_topics({.all = true, .names = {}}));
-        TRY(const auto ends, source.offsets(all, kafka::kLatestOffset));
-        std::vector<std::string> written;
-        for (const auto& name : all) {
-            if (ends.at(name) != known.at(name)) {
-                written.push_back(to_string(name));
+    add_problems(outcome_.warnings, accepted);
+    add_problems(outcome_.refusals, refused);
+}
+
+// The long scans would only delay a refusal that is already certain.
+Result<GroupPositions> Switchover::check_promise(MirrorSurvey& survey, const MovedGroups& moved) {
+    add_problem(
+        outcome_.refusals, "NOT_CAUGHT_UP",
+        fmt::format("up to {} must still be copied from", counted(survey.records, "record")),
+        survey.behind);
+    add_problem(outcome_.refusals, "OPEN_TRANSACTION", "a transaction has not ended in",
+                survey.in_transaction);
+    const bool is_at_rest = outcome_.refusals.empty();
+    auto found = survey.problems;
+    find_shorter_retention(survey, found);
+    find_missed_records(survey, moved.groups, found);
+    TRY(const auto waiting, find_left_behind(survey, moved, found));
+    add_problem(outcome_.warnings, "OTHER_MIRROR",
+                "these groups also read the topics of another mirror, so start them only after its "
+                "cutover",
+                waiting);
+    if (survey.behind.empty()) {
+        TRY_VOID(find_other_ends(survey, found));
+    }
+    ExpiryMemory memory;
+    TRY(const auto expired, find_expired_copies(survey, memory));
+    for (const auto& name : expired) {
+        if (!survey.partitions.at(name).topic->source.compacts) {
+            found.push_back(expired_copy(name));
+        }
+    }
+    TranslationPass pass{.scan_bytes = is_at_rest || options_.is_dry_run ? options_.scan_bytes : 0};
+    TRY(auto positions, translate_groups(survey, moved.groups, pass));
+    if (is_at_rest) {
+        find_expired_positions(survey, positions, found);
+        TRY_VOID(find_other_values(survey, expired, positions, options_.scan_bytes,
+                                   options_.accepts_loss_in, found));
+    } else {
+        find_late_tombstones(survey, found);
+    }
+    judge(found);
+    if (is_at_rest || options_.is_dry_run) {
+        outcome_.repeats = count_repeats(survey, positions);
+        add_warnings(survey, moved, positions);
+    }
+    return positions;
+}
+
+void Switchover::add_warnings(const MirrorSurvey& survey, const MovedGroups& moved,
+                              const GroupPositions& positions) {
+    std::vector<std::string> uncertain;
+    std::vector<std::string> overtaken;
+    for_each_position(
+        survey, positions,
+        [&](const std::string& group, const SurveyedPartition& partition, Position position) {
+            const auto subject = group_in(group, partition.name);
+            if (position.source + kMostTrailingMarkers < partition.sample->start) {
+                overtaken.push_back(subject);
+            } else if (!position.is_exact) {
+                uncertain.push_back(subject);
             }
-        }
-        if (is_last || !written.empty()) {
-            return written;
+        });
+    std::vector<std::string> raised;
+    for (const auto& [id, sample] : survey.samples) {
+        if (sample.target.bytes > sample.source.bytes) {
+            raised.push_back(fmt::format("{} (retention.bytes={})", survey.topics.at(id).name,
+                                         sample.source.bytes));
         }
     }
+    auto& warnings = outcome_.warnings;
+    add_problem(warnings, "POSITION_UNCERTAIN", kUncertain, uncertain);
+    add_problem(
+        warnings, "POSITION_OVERTAKEN",
+        "the source has already deleted records that these groups had not read, so they get "
+        "what the target still has of them",
+        overtaken);
+    add_problem(warnings, "NO_POSITION",
+                "these groups have no offset on the source either, so their auto.offset.reset "
+                "decides where they start",
+                find_unplaced(survey, positions));
+    add_problem(warnings, "SHARE_GROUP",
+                "these share groups get no position, so each starts as its share.auto.offset.reset "
+                "says, by default at the end",
+                moved.share_groups);
+    add_problem(warnings, "NAME_RESERVED",
+                "these topics stay behind, because MirrorMaker reserves their names",
+                survey.reserved);
+    add_problem(warnings, "RETENTION_RAISED",
+                "these copies keep a higher size limit than the source's; lower it with `ballast "
+                "topic alter` once their consumers have caught up",
+                raised);
+}
+
+Result<PartitionOffsets> Switchover::read_target_offsets(std::int64_t which) {
+    std::vector<PartitionName> all;
+    for (const auto& [id, topic] : state_.topics) {
+        if (copy_of(state_, target_, id) != nullptr) {
+            std::ranges::move(partitions_of(topic.name, topic.partitions), std::back_inserter(all));
+        }
+    }
+    return target_.offsets(all, which);
 }
 
 // The positions are stored first, so that a repeated command recognizes them.
-Result<void> Switchover::commit(GroupPositions positions) {
-    std::vector<std::string> uncertain;
-    std::vector<std::string> expired;
-    for (auto& [name, topics] : positions) {
-        const bool has_own = has_own_offsets(name);
-        TRY(const auto group, target_.reader().locate_for_commit(name));
-        std::map<PartitionName, std::int64_t> own;
-        for (const auto& partition : group.partitions) {
-            if (partition.committed && has_own) {
-                own[{partition.topic, partition.partition}] = *partition.committed;
-            }
+Result<void> Switchover::commit_group(const std::string& name, GroupPositions::mapped_type topics,
+                                      const PartitionOffsets& starts) {
+    // Kafka treats the offset -1 as none. It replaces what a rehearsal has left.
+    PartitionOffsets wanted;
+    PartitionOffsets own;
+    for (const auto& partition : own_groups_[name].partitions) {
+        if (partition.committed && starts.contains({partition.topic, partition.partition})) {
+            own[{partition.topic, partition.partition}] = *partition.committed;
+            wanted[{partition.topic, partition.partition}] = -1;
         }
-        guard::OffsetChange change{.group = name};
-        for (auto& [id, partitions] : topics) {
-            const auto topic = state_.topics.find(id);
-            const auto* const copy =
-                topic == state_.topics.end() ? nullptr : target_.find(topic->second.name);
-            if (copy == nullptr || id_of(*copy) != id) {
-                continue;
-            }
-            TRY(auto starts, target_.offsets(partitions_of(copy->name, topic->second.partitions),
-                                             kafka::kEarliestOffset));
-            for (auto& [number, position] : partitions) {
-                // Below the log start, auto.offset.reset would decide, and by default skip all.
-                if (const auto start = starts[{copy->name, number}]; position.target < start) {
-                    position.target = start;
-                    expired.push_back(fmt::format("{} in {}-{}", name, copy->name, number));
-                }
-                change.offsets.push_back({copy->name, number, position.target});
-                if (const auto known = own.find({copy->name, number}); known != own.end()) {
-                    change.skipped_records +=
-                        std::max<std::int64_t>(position.target - known->second, 0);
-                }
-                if (!position.is_exact) {
-                    uncertain.push_back(fmt::format("{} in {}-{}", name, copy->name, number));
-                }
-            }
-        }
-        if (change.offsets.empty()) {
-            continue;
-        }
-        Records given;
-        put(given, "given", {{name, topics}}, {});
-        TRY_VOID(store_.write(target_, given));
-        TRY(const auto approved,
-            guard::approve(std::move(change), {.loss = options_.overwrites_offsets}));
-        TRY_VOID(commit_offsets(target_.reader().brokers(), group, approved));
-        outcome_.groups.push_back(name);
     }
-    add_problem(outcome_.warnings, "POSITION_UNCERTAIN",
-                "these groups get an earlier position, so they may repeat records", uncertain);
-    add_problem(outcome_.warnings, "POSITION_EXPIRED",
-                "the target has deleted records that these groups may not have read, so they "
-                "start at its oldest record",
-                expired);
+    for (auto& [id, partitions] : topics) {
+        const auto* const copy = copy_of(state_, target_, id);
+        for (auto& [number, position] : partitions) {
+            // Below the log start, auto.offset.reset would decide, and by default skip all.
+            if (copy != nullptr && starts.contains({copy->name, number})) {
+                position.target = std::max(position.target, starts.at({copy->name, number}));
+                wanted[{copy->name, number}] = position.target;
+            }
+        }
+    }
+    if (wanted.empty()) {
+        return {};
+    }
+    guard::OffsetChange change{.group = name};
+    const bool has_own = has_own_offsets(name);
+    for (const auto& [partition, offset] : wanted) {
+        change.offsets.push_back({partition.first, partition.second, offset});
+        if (has_own && own.contains(partition)) {
+            change.skipped_records += std::max<std::int64_t>(offset - own[partition], 0);
+        }
+    }
+    Records given;
+    put(given, "given", {{name, topics}}, {});
+    TRY_VOID(store_.write(target_, given));
+    TRY(const auto approved,
+        guard::approve(std::move(change), {.loss = options_.overwrites_offsets}));
+    TRY_VOID(target_.commit(approved));
+    outcome_.groups.push_back(name);
     return {};
 }
 
-Result<void> Switchover::switch_groups(MirrorCluster& source, MirrorSurvey& survey,
-                                       const std::vector<Group>& groups) {
-    constexpr std::int64_t kMostScanned = 2'000'000;
-    TranslationPass pass{.most_records = kMostScanned};
-    TRY(auto positions, survey.translate_groups(groups, pass));
-    TRY_VOID(commit(std::move(positions)));
-    TRY(const auto written, watch_source(source, survey, 0s));
+Result<void> Switchover::check_unchanged(MirrorSurvey& survey, const MovedGroups& moved) {
+    TRY(const auto written, watch_source(survey, 0s));
     add_problem(outcome_.refusals, kStillWritten, "a producer has returned to", written);
     TRY(const auto later, survey.read_groups());
-    if (!std::ranges::equal(groups, later, has_same_offsets)) {
+    if (!std::ranges::equal(moved.groups, later.groups, has_same_offsets)) {
         outcome_.refusals.push_back({kGroupActive, "a group has changed on the source meanwhile"});
     }
     return {};
+}
+
+// The source's limits may have changed since `create`, and another mirror's cutover reads the
+// progress. Only `run` may begin a topic's progress.
+Result<void> Switchover::store_last_survey(MirrorSurvey& survey) {
+    std::vector<std::string> names;
+    for (const auto& [id, topic] : survey.topics) {
+        names.push_back(topic.name);
+    }
+    TRY(auto originals, survey.source.settings(names, std::nullopt));
+    TRY(const auto defaults, target_.broker_settings(target_default_keys()));
+    Records changes;
+    for (const auto& [id, topic] : survey.topics) {
+        auto& renewed = state_.topics.at(id);
+        const auto& original = originals[topic.name];
+        renewed.deferred = renew_deferred(topic, {original, defaults});
+        renewed.has_append_time = original.value("message.timestamp.type") == "LogAppendTime";
+        put(changes, id, renewed);
+        if (store_.values().contains("progress:" + id)) {
+            put(changes, id, state_.progress.at(id));
+        }
+    }
+    return store_.write(target_, changes);
+}
+
+// Either cluster may have changed while the records were compared, or while MirrorMaker stopped.
+Result<void> Switchover::switch_groups(MirrorSurvey& survey, const MovedGroups& moved,
+                                       const GroupPositions& positions) {
+    TRY_VOID(enter(Phase::cutting_over));
+    TRY_VOID(await_stopped_maker());
+    TRY_VOID(store_last_survey(survey));
+    TRY_VOID(check_unchanged(survey, moved));
+    TRY_VOID(check_groups(moved.groups));
+    TRY(const auto starts, read_target_offsets(kafka::kEarliestOffset));
+    TRY(const auto ends, read_target_offsets(kafka::kLatestOffset));
+    TopicProblems found;
+    for (const auto& [name, partition] : survey.partitions) {
+        if (!ends.contains(name) || ends.at(name) != partition.sample->target_end) {
+            found.push_back({kCopyIncomplete, "the target was written during the cutover in",
+                             name.first, to_string(name)});
+        }
+    }
+    for_each_position(
+        survey, positions,
+        [&](const std::string& group, const SurveyedPartition& partition, Position position) {
+            const auto start = starts.find(partition.name);
+            if (start != starts.end() && position.target >= partition.sample->target_start &&
+                position.target < start->second) {
+                found.push_back({kPositionExpired,
+                                 "the target has just deleted records that these groups have not "
+                                 "read",
+                                 partition.name.first, group_in(group, partition.name)});
+            }
+        });
+    judge(found);
+    if (!outcome_.refusals.empty()) {
+        return {};
+    }
+    for (const auto& [name, topics] : positions) {
+        TRY_VOID(commit_group(name, topics, starts));
+    }
+    return check_unchanged(survey, moved);
+}
+
+Result<void> Switchover::restore_settings() {
+    std::map<std::string, DeferredSettings> deferred;
+    std::vector<std::string> names;
+    std::set<std::string> keys;
+    for (const auto& [id, topic] : state_.topics) {
+        auto settings = deferred_settings(topic);
+        if (!settings.empty() && copy_of(state_, target_, id) != nullptr) {
+            std::ranges::copy(std::views::keys(settings), std::inserter(keys, keys.end()));
+            names.push_back(topic.name);
+            deferred[topic.name] = std::move(settings);
+        }
+    }
+    TRY(auto present, target_.settings(names, std::vector(keys.begin(), keys.end())));
+    std::vector<guard::Approved<guard::TopicChange>> changes;
+    for (const auto& [name, settings] : deferred) {
+        guard::TopicChange change{.topic = name, .id = target_.find(name)->id};
+        // A value that somebody has changed by hand stays.
+        for (const auto& [key, setting] : settings) {
+            const auto& [during, after] = setting;
+            if (present[name].value(key) == during && after != during &&
+                (!after.empty() || present[name].own.contains(key))) {
+                change.settings.push_back(
+                    {key, during, after.empty() ? std::nullopt : std::optional(after)});
+            }
+        }
+        if (!change.is_empty()) {
+            TRY(auto approved, guard::approve(std::move(change), {}));
+            changes.push_back(std::move(approved));
+        }
+    }
+    return target_.alter_settings(changes);
+}
+
+Result<void> Switchover::finish(Phase phase) {
+    TRY_VOID(enter(phase));
+    auto restored = restore_settings();
+    if (!restored) {
+        restored.error().message +=
+            "; the groups have their positions, and repeating the command completes the switch";
+        restored.error().is_partial = true;
+    }
+    return restored;
 }
 
 Result<SwitchOutcome> Switchover::cut_over(MirrorCluster& source) {
@@ -239,80 +441,46 @@ Result<SwitchOutcome> Switchover::cut_over(MirrorCluster& source) {
     // Its progress is a copy, because only `run` may begin a topic's.
     auto first_state = state_;
     MirrorSurvey first(source, target_, first_state);
-    TRY_VOID(first.measure(offsets, millis_now(), false));
-    TRY(auto groups, first.read_groups());
-    TRY_VOID(check_groups(groups));
+    TRY_VOID(first.measure(offsets, false));
+    TRY_VOID(check_accepted_topics(source));
+    TRY(auto moved, first.read_groups());
+    TRY_VOID(check_groups(moved.groups));
     const bool is_refused = !std::exchange(outcome_.refusals, {}).empty();
-    TRY(const auto written,
-        watch_source(source, first,
-                     is_refused ? std::min(options_.quiet, 3000ms) : options_.quiet));
-    add_problem(outcome_.refusals, kStillWritten, "stop the producers of", written);
+    TRY(auto written,
+        watch_source(first, is_refused ? std::min(options_.quiet, 3000ms) : options_.quiet));
 
-    TRY(state_, store_.load(target_));
-    if (state_.phase != Phase::copying && state_.phase != Phase::cutting_over) {
-        return fail(ErrorKind::refused, "another command has switched this mirror meanwhile");
-    }
+    TRY(state_, load_unswitched());
     MirrorSurvey survey(source, target_, state_);
-    TRY_VOID(survey.measure(offsets, millis_now(), true));
-    TRY_VOID(check_records(survey));
-    TRY(groups, survey.read_groups());
-    TRY_VOID(check_groups(groups));
-    if (outcome_.refusals.empty()) {
-        TRY(const auto since, watch_source(source, first, 0s));
-        add_problem(outcome_.refusals, kStillWritten, "stop the producers of", since);
+    TRY_VOID(survey.measure(offsets, true));
+    if (written.empty() && survey.dropped == first.dropped) {
+        TRY(written, watch_source(first, 0s));
     }
+    add_problem(outcome_.refusals, kStillWritten, "stop the producers of", written);
+    TRY(moved, survey.read_groups());
+    TRY_VOID(check_groups(moved.groups));
     if (is_refused && outcome_.refusals.empty()) {
         outcome_.refusals.push_back({kGroupActive, "a group has only just stopped; try again"});
     }
+    TRY(const auto positions, check_promise(survey, moved));
     if (options_.is_dry_run) {
-        std::ranges::transform(groups, std::back_inserter(outcome_.groups), &Group::name);
+        std::ranges::transform(moved.groups, std::back_inserter(outcome_.groups), &Group::name);
         return outcome_;
     }
-    if (outcome_.refusals.empty()) {
-        TRY_VOID(enter(Phase::cutting_over));
-        TRY_VOID(await_stopped_maker());
-        TRY_VOID(switch_groups(source, survey, groups));
-    }
-    if (!outcome_.refusals.empty()) {
-        TRY(state_, store_.load(target_));
-        TRY_VOID(enter(state_.phase == Phase::cutting_over ? Phase::copying : state_.phase));
-        return outcome_;
-    }
-    TRY_VOID(enter(Phase::cut_over));
-    TRY_VOID(restore_timestamp_settings(state_, target_, client_));
-    return outcome_;
-}
-
-// One group that already reads the target must not hold back the others in a disaster.
-Result<SwitchOutcome> Switchover::fail_over() {
-    const bool is_repeated = state_.phase == Phase::failed_over;
-    if (!is_repeated) {
-        TRY_VOID(enter(Phase::failing_over));
-    }
-    TRY_VOID(await_stopped_maker());
-    TRY_VOID(target_.read_topics({.all = true, .names = {}}));
-    TRY_VOID(read_own_groups());
-    GroupPositions positions;
-    std::vector<std::string> active;
-    std::vector<std::string> with_offsets;
-    for (const auto& [name, topics] : state_.groups) {
-        if (is_repeated && state_.given.contains(name) && own_groups_.contains(name)) {
-            continue;
-        }
-        if (own_groups_.contains(name) && !own_groups_[name].members.empty()) {
-            active.push_back(name);
-        } else if (!options_.overwrites_offsets && has_own_offsets(name)) {
-            with_offsets.push_back(name);
-        } else {
-            positions[name] = topics;
+    TRY_VOID(load_unswitched());
+    auto done =
+        outcome_.refusals.empty() ? switch_groups(survey, moved, positions) : Result<void>();
+    if (done && outcome_.refusals.empty()) {
+        const auto latest = load_unswitched();
+        done = latest ? finish(Phase::cut_over) : std::unexpected(latest.error());
+        if (done) {
+            return outcome_;
         }
     }
-    add_problem(outcome_.warnings, kGroupActive,
-                "these groups get no position, because they have members on the target", active);
-    add_problem(outcome_.warnings, kGroupHasOffsets, kOwnOffsets, with_offsets);
-    TRY_VOID(commit(std::move(positions)));
-    TRY_VOID(enter(Phase::failed_over));
-    TRY_VOID(restore_timestamp_settings(state_, target_, client_));
+    // If this fails too, end_abandoned_cutover() lets the mirror go on.
+    if (const auto stored = store_.load(target_); stored && stored->phase == Phase::cutting_over) {
+        (void)enter(Phase::copying);
+    }
+    TRY_VOID(done);
     return outcome_;
 }
 

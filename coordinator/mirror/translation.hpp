@@ -2,28 +2,9 @@
 // skips one that both clusters still have. Pure.
 #pragma once
 
-#include <cstdint>
-#include <functional>
-#include <optional>
-
-#include "common/base/result.hpp"
+#include "coordinator/mirror/partition_log.hpp"
 
 namespace ballast::mirror {
-
-struct LogRecord {
-    std::int64_t offset = 0;
-    std::int64_t timestamp = -1;  // A record without one gets a new one when it is copied.
-    std::size_t digest = 0;       // It covers the key, the value and the headers.
-};
-
-struct PartitionLog {
-    std::int64_t start = 0;
-    std::int64_t end = 0;  // This is the last stable offset.
-    // Visits the committed records from an offset to `end`, until the visitor returns false.
-    std::function<Result<void>(std::int64_t, const std::function<bool(const LogRecord&)>&)> scan;
-    // Returns the first offset whose timestamp is not lower, or -1.
-    std::function<Result<std::int64_t>(std::int64_t)> find_time;
-};
 
 // Every source record from `source` on has, or will have, a copy at or after `target`.
 struct Position {
@@ -38,16 +19,28 @@ struct CopiedPartition {
     std::optional<std::int64_t> last_copied;  // MirrorMaker has stored this source offset.
     PartitionLog target;
     PartitionLog source;
-    bool is_compacted = false;      // This is about the target.
-    std::int64_t most_records = 0;  // No scan reads more.
+    bool is_compacted = false;  // This is about the target.
+    // Returns a target offset that is a safe position for this source offset.
+    std::function<std::int64_t(std::int64_t)> floor_of = [](std::int64_t) { return 0; };
 };
 
-// Errors: those of the logs.
-Result<std::optional<LogRecord>> first_record(const PartitionLog& log, std::int64_t from);
-bool is_copy_of(const LogRecord& copy, const LogRecord& original);
+// A translation has two steps, so that one request can look up the timestamps of many partitions.
+struct Translation {
+    Position position;                     // It is safe, and final if there is no record.
+    std::optional<LogRecord> record = {};  // The copy of this record would be a later position.
+    std::int64_t floor = 0;                // It has a copy at or after this offset.
+    bool is_next = false;                  // The group reads this record next.
+};
 
-// `earlier` is a result for the same partition, or the default. Errors: those of the logs.
-Result<Position> translate(const CopiedPartition& partition, std::int64_t committed,
-                           Position earlier);
+// Returns the best position that needs no record. `earlier` is a result for the same partition, or
+// the default.
+Position safe_position(const CopiedPartition& partition, std::int64_t committed, Position earlier);
+
+// Errors of both: those of the logs.
+Result<Translation> begin_translation(const CopiedPartition& partition, std::int64_t committed,
+                                      Position earlier);
+// `at_time` is the target's first offset whose timestamp is not lower than the record's, or -1.
+Result<Position> finish_translation(const CopiedPartition& partition, const Translation& begun,
+                                    std::int64_t at_time, ScanBudget& budget);
 
 }  // namespace ballast::mirror

@@ -4,6 +4,7 @@
 #include <boost/asio/use_awaitable.hpp>
 
 #include "coordinator/admin/admin_cluster.hpp"
+#include "coordinator/mirror/broker_link.hpp"
 #include "coordinator/mirror/compacted_topic.hpp"
 #include "coordinator/mirror/mirror_report.hpp"
 #include "coordinator/usage/borrowed_agents.hpp"
@@ -16,11 +17,14 @@ using MirrorStores = std::map<std::string, mirror::MirrorStore>;
 // A failed read changes nothing until the last reading is too old, as a restart would flap.
 std::vector<mirror::MirrorReport> read_mirrors(const AdminCluster& cluster, MirrorStores& stores,
                                                mirror::Millis now) {
-    mirror::MirrorCluster target(broker_agents(cluster), mirror::MirrorCluster::Side::target);
+    auto target = mirror::target_of(broker_agents(cluster));
     std::vector<mirror::MirrorReport> reports;
     for (auto& [name, store] : stores) {
         const auto read = store.refresh(target);
-        const auto state = mirror::parse_state(name, store.values());
+        auto state = mirror::parse_state(name, store.values());
+        if (state) {
+            mirror::end_abandoned_cutover(*state, now);
+        }
         if (state && (read || mirror::has_switched(state->phase) ||
                       mirror::is_recent(state->reading.written, now))) {
             reports.push_back(report_on(*state, now));

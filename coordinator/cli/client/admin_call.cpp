@@ -9,6 +9,7 @@
 #include "coordinator/admin/admin_route.hpp"
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
+#include "coordinator/mirror/mirror_routes.hpp"
 #include "coordinator/state/cluster_index.hpp"
 #include "coordinator/state/helm_release.hpp"
 
@@ -21,8 +22,13 @@ struct RoutedCall {
 };
 
 Result<RoutedCall> route_call(const AdminCall& call) {
+    const auto& table =
+        call.path.starts_with("/v1/mirrors") || call.path.starts_with("/v1/plan/mirrors")
+            ? mirror::mirror_routes()
+            : admin_routes();
     std::vector<http::Route> routes;
-    for (const auto& route : admin_routes()) {
+    routes.reserve(table.size());
+    for (const auto& route : table) {
         routes.push_back(route.api.route);
     }
     const http::Router router(std::move(routes));
@@ -30,7 +36,7 @@ Result<RoutedCall> route_call(const AdminCall& call) {
     if (!match) {
         return std::unexpected(http::to_error(match.error()));
     }
-    const auto route = std::ranges::find_if(admin_routes(), [&](const AdminRoute& one) {
+    const auto route = std::ranges::find_if(table, [&](const AdminRoute& one) {
         return one.api.route.method == call.method &&
                one.api.route.pattern == match->route->pattern;
     });

@@ -11,29 +11,36 @@
 #include "coordinator/cli/mirror/mirror_clients.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/mirror/broker_link.hpp"
 #include "coordinator/mirror/creation.hpp"
-#include "coordinator/mirror/mirror_report.hpp"
-#include "coordinator/mirror/switchover.hpp"
+#include "coordinator/mirror/mirror_routes.hpp"
 
 namespace ballast::cli {
 namespace {
 
 using namespace mirror;
 
-// The chosen cluster is the target. Its agents relay the requests.
+constexpr Patience kCreationPatience{.failures = std::chrono::seconds{5},
+                                     .throttling = std::chrono::seconds{30}};
+
+// The chosen cluster is the target. `create` and `cutover` need the source's credentials, so they
+// run here, and the target's agents relay their requests.
 class MirrorCommand {
   public:
-    MirrorCommand(const Reader& read, const ClusterChoice& choice, Terminal& terminal,
-                  const AdminCluster& cluster)
+    MirrorCommand(const Reader& read, const ClusterChoice& choice, Terminal& terminal)
         : read_(read),
           choice_(choice),
           terminal_(terminal),
           name_(read.all_arguments().empty() ? "" : read.argument()),
-          target_(broker_agents(cluster), MirrorCluster::Side::target),
-          client_(broker_agents(cluster), {}) {}
+          path_("/v1/mirrors/" + name_) {}
 
     Result<int> create() {
-        const auto earlier = store_.load(target_);
+        TRY_VOID(check_caller("create"));
+        TRY(const auto cluster, direct_cluster(choice_));
+        auto target = target_of(broker_agents(cluster), kCreationPatience);
+        TopicClient client(broker_agents(cluster), {});
+        MirrorStore store(name_);
+        const auto earlier = store.load(target);
         if (!earlier && earlier.error().kind != ErrorKind::not_found) {
             return std::unexpected(earlier.error());
         }
@@ -48,9 +55,10 @@ class MirrorCommand {
         }
         TRY(const auto direct, open_mirror_source(read_, definition));
         definition.bootstrap = bootstrap_text(*direct);
-        TRY(const auto source, MirrorCluster::connect(direct, MirrorCluster::Side::source));
-        TRY(const auto plan, plan_creation({name_, definition}, earlier ? &*earlier : nullptr,
-                                           *source, target_, client_));
+        TRY(const auto source,
+            connect_cluster(direct, MirrorCluster::Side::source, kCreationPatience));
+        TRY(const auto plan, plan_creation({name_, definition, read_.flag("ignore-free-space")},
+                                           earlier ? &*earlier : nullptr, *source, target, client));
         for (const auto& warning : plan.warnings) {
             warn(warning);
         }
@@ -63,13 +71,15 @@ class MirrorCommand {
             terminal_.write(fmt::format("topic {}: {} -> {} partitions\n", change.topic,
                                         change.partitions_from, change.partitions_to));
         }
-        print_groups(plan.groups);
+        print_space(plan);
+        print_groups(text_array(plan.groups));
         if (read_.flag("dry-run")) {
             return kExitDone;
         }
         // MirrorMaker needs its rights as soon as the state names a topic.
         TRY_VOID(grant_rights(plan));
-        TRY_VOID(create_mirror(plan, store_, target_, client_));
+        TRY_VOID(create_mirror(plan, store, target, client));
+        record_event("create", {});
         terminal_.write(
             fmt::format("the mirror {} has {}\n", name_, counted(plan.topics.size(), "topic")));
         if (!earlier) {
@@ -81,71 +91,83 @@ class MirrorCommand {
     }
 
     Result<int> status() {
-        std::vector<std::string> names{name_};
-        if (name_.empty()) {
-            names.clear();
-            TRY_VOID(target_.read_topics({.all = true, .names = {}}));
-            for (const auto& [topic, unused] : target_.topics()) {
-                if (const auto name = mirror_of(topic)) {
-                    names.push_back(*name);
-                }
-            }
+        TRY(auto answer, call_admin(choice_, {.path = name_.empty() ? "/v1/mirrors" : path_}));
+        auto mirrors = name_.empty() ? answer["mirrors"] : Json::Value(Json::arrayValue);
+        if (!name_.empty()) {
+            mirrors.append(std::move(answer));
         }
-        terminal_.result()["mirrors"] = Json::arrayValue;
         int code = kExitDone;
-        for (const auto& name : names) {
-            const auto state = MirrorStore(name, MirrorStore::Scope::summary).load(target_);
-            if (!state && !name_.empty()) {
-                return std::unexpected(state.error());
-            }
-            const auto report = state ? report_on(*state, to_millis(SystemClock().wall()))
-                                      : unreadable_report(name, state.error());
-            print_report(report);
-            code = report.problems.empty() ? code : kExitNo;
+        for (const auto& mirror : mirrors) {
+            terminal_.write(fmt::format("{}: {}: {}\n", mirror["name"].asString(),
+                                        mirror["phase"].asString(), mirror["summary"].asString()));
+            print_problems(mirror["problems"]);
+            code = mirror["problems"].empty() ? code : kExitNo;
         }
-        terminal_.write(names.empty() ? "this cluster has no mirror\n" : "");
+        terminal_.write(mirrors.empty() ? "this cluster has no mirror\n" : "");
+        terminal_.result()["mirrors"] = std::move(mirrors);
         return code;
     }
 
     Result<int> cut_over() {
-        TRY(auto state, store_.load(target_));
+        TRY(const auto options, cutover_options());
+        TRY_VOID(check_caller("cutover"));
+        TRY(const auto cluster, direct_cluster(choice_));
+        auto target = target_of(broker_agents(cluster), kSwitchPatience);
+        MirrorStore store(name_);
+        TRY(auto state, store.load(target));
+        Switchover switchover(state, store, target, options);
         if (state.phase == Phase::failing_over || state.phase == Phase::failed_over) {
             return fail(ErrorKind::refused, "this mirror has failed over");
         }
         if (state.phase == Phase::cut_over) {
-            TRY_VOID(target_.read_topics({.all = true, .names = {}}));
-            TRY_VOID(restore_timestamp_settings(state, target_, client_));
+            TRY_VOID(target.read_topics({.all = true, .names = {}}));
+            TRY_VOID(options.is_dry_run ? Result<void>() : switchover.restore_settings());
             terminal_.write("the cutover is already complete\n");
             return kExitDone;
         }
         TRY(const auto direct, open_mirror_source(read_, state.definition));
-        TRY(const auto source, MirrorCluster::connect(direct, MirrorCluster::Side::source));
-        const auto options = switch_options();
+        TRY(const auto source,
+            connect_cluster(direct, MirrorCluster::Side::source, kSwitchPatience));
         terminal_.write(fmt::format("checking that the source is not written for {}\n",
                                     format_duration(options.quiet)));
-        TRY(const auto outcome,
-            Switchover(state, store_, target_, client_, options).cut_over(*source));
-        return finish(outcome);
+        const auto outcome = switchover.cut_over(*source);
+        if (outcome ? outcome->refusals.empty() : outcome.error().is_partial) {
+            const auto lost = outcome ? outcome->lost_topics : options.accepts_loss_in;
+            record_event("cutover", {lost.begin(), lost.end()});
+        }
+        if (!outcome) {
+            return std::unexpected(outcome.error());
+        }
+        print_repeats(*outcome);
+        return finish(outcome_json(*outcome, name_));
     }
 
     Result<int> fail_over() {
-        TRY(auto state, store_.load(target_));
-        TRY(const auto lines, failover_consequences(state, to_millis(SystemClock().wall())));
-        terminal_.result()["consequences"] = text_array(lines);
-        terminal_.write(join(lines, "\n") + "\n");
+        TRY(const auto plan,
+            call_admin(choice_,
+                       {.method = "POST", .path = "/v1/plan/mirrors/" + name_ + "/failover"}));
+        terminal_.result()["consequences"] = plan["consequences"];
+        for (const auto& line : plan["consequences"]) {
+            terminal_.write(line.asString() + "\n");
+        }
         if (read_.flag("dry-run")) {
             return kExitDone;
         }
         TRY_VOID(ask_consent("This stops the mirror for good.", "accept-loss"));
-        const auto options = switch_options();
-        TRY(const auto outcome, Switchover(state, store_, target_, client_, options).fail_over());
+        Json::Value body;
+        body["accept_loss"] = true;
+        body["overwrite_offsets"] = read_.flag("overwrite-offsets");
+        TRY(const auto outcome,
+            call_admin(choice_,
+                       {.method = "POST", .path = path_ + "/failover", .body = std::move(body)}));
         return finish(outcome);
     }
 
     Result<int> remove() {
-        TRY(const auto consent,
+        TRY_VOID(
             ask_consent("This deletes the mirror's positions, so it cannot be continued.", "yes"));
-        TRY_VOID(delete_mirror(name_, target_, client_, consent));
+        TRY_VOID(call_admin(choice_,
+                            {.method = "DELETE", .path = path_, .query = {{"confirm", name_}}}));
         terminal_.write(fmt::format(
             "deleted the mirror {}; the copied topics and its user's ACLs stay\n", name_));
         return kExitDone;
@@ -156,40 +178,96 @@ class MirrorCommand {
     const ClusterChoice& choice_;
     Terminal& terminal_;
     std::string name_;
-    MirrorCluster target_;
-    TopicClient client_;
-    MirrorStore store_{name_};
+    std::string path_;
 
     void warn(const std::string& text) {
         terminal_.result()["warnings"].append(text);
         print_warning(terminal_, printable(text));
     }
 
-    void print_groups(const std::vector<std::string>& groups) {
-        terminal_.result()["groups"] = text_array(groups);
-        terminal_.write(fmt::format(
-            "{}: {}\n", counted(groups.size(), "consumer group"),
-            groups.empty() ? "check --groups, and that the source's login may describe them"
-                           : printable(join(groups, ", "))));
+    Result<Json::Value> post_event(const char* action, const char* key, Json::Value value) const {
+        Json::Value body;
+        body["action"] = action;
+        body[key] = std::move(value);
+        return call_admin(choice_,
+                          {.method = "POST", .path = path_ + "/events", .body = std::move(body)});
     }
 
-    SwitchOptions switch_options() const {
-        return {.accepts_loss = read_.flag("accept-loss"),
-                .overwrites_offsets = read_.flag("overwrite-offsets"),
-                .is_dry_run = read_.flag("dry-run"),
-                .quiet = read_.duration("quiet-period")};
-    }
-
-    Result<guard::Consent> ask_consent(std::string_view effect, const char* flag) {
-        guard::Consent consent{
-            .loss = read_.flag(flag) ||
-                    terminal_.confirm(fmt::format("{} Type its name to go on: ", effect), name_)};
-        if (!guard::check_consent({{.kind = guard::EffectKind::loses_records}}, consent)) {
-            return fail(ErrorKind::refused,
-                        fmt::format("nothing was changed. {} Pass --{} to confirm", effect, flag),
-                        "NOT_CONFIRMED");
+    // The agents do not know the token, so the coordinator is asked whether its role suffices.
+    Result<void> check_caller(const char* action) const {
+        if (!read_.flag("dry-run")) {
+            TRY_VOID(post_event(action, "dry_run", true));
         }
-        return consent;
+        return {};
+    }
+
+    void record_event(const char* action, const std::vector<std::string>& lost) {
+        if (read_.flag("dry-run")) {
+            return;
+        }
+        if (const auto recorded = post_event(action, "accepted_loss", text_array(lost));
+            !recorded) {
+            warn("the change is made, but its event was not recorded: " + recorded.error().message);
+        }
+    }
+
+    void print_groups(const Json::Value& groups) {
+        std::vector<std::string> names;
+        for (const auto& group : groups) {
+            names.push_back(group.asString());
+        }
+        terminal_.result()["groups"] = groups;
+        terminal_.write(fmt::format(
+            "{}: {}\n", counted(names.size(), "consumer group"),
+            names.empty() ? "check --groups, and that the source's login may describe them"
+                          : printable(join(names, ", "))));
+    }
+
+    void print_space(const CreationPlan& plan) {
+        terminal_.result()["needed_bytes"] = plan.needed_bytes;
+        terminal_.result()["free_bytes"] = plan.free_bytes ? *plan.free_bytes : Json::Value();
+        if (plan.needed_bytes > 0) {
+            terminal_.write(fmt::format(
+                "the new copies need about {} with all replicas{}\n",
+                rounded_size(plan.needed_bytes),
+                plan.free_bytes ? ", and " + rounded_size(*plan.free_bytes) + " is free" : ""));
+        }
+    }
+
+    void print_repeats(const SwitchOutcome& outcome) {
+        terminal_.result()["repeats"] = Json::objectValue;
+        for (const auto& [group, records] : outcome.repeats) {
+            terminal_.result()["repeats"][group] = records;
+            if (read_.flag("dry-run") || (records > 0 && outcome.refusals.empty())) {
+                terminal_.write(fmt::format(
+                    "{} {} repeat {}\n", printable(group), read_.flag("dry-run") ? "would" : "will",
+                    records == 0 ? "no record" : "up to " + counted(records, "record")));
+            }
+        }
+    }
+
+    Result<SwitchOptions> cutover_options() const {
+        const auto topics = read_.texts("accept-loss-in");
+        const auto bytes = parse_size(read_.text("scan-limit").value_or(""));
+        if (!bytes || *bytes > 1024 * kGibi) {
+            return fail(ErrorKind::invalid, "--scan-limit must be a size up to 1Ti, such as 2Gi");
+        }
+        return SwitchOptions{.accepts_loss = read_.flag("accept-loss"),
+                             .accepts_loss_in = {topics.begin(), topics.end()},
+                             .overwrites_offsets = read_.flag("overwrite-offsets"),
+                             .is_dry_run = read_.flag("dry-run"),
+                             .quiet = read_.duration("quiet-period"),
+                             .scan_bytes = *bytes};
+    }
+
+    Result<void> ask_consent(std::string_view effect, const char* flag) {
+        if (read_.flag(flag) ||
+            terminal_.confirm(fmt::format("{} Type its name to go on: ", effect), name_)) {
+            return {};
+        }
+        return fail(ErrorKind::refused,
+                    fmt::format("nothing was changed. {} Pass --{} to confirm", effect, flag),
+                    "NOT_CONFIRMED");
     }
 
     Result<void> grant_rights(const CreationPlan& plan) {
@@ -226,47 +304,27 @@ class MirrorCommand {
         return {};
     }
 
-    Json::Value print_problems(const std::vector<Problem>& problems, const std::string& name) {
-        Json::Value all(Json::arrayValue);
+    void print_problems(const Json::Value& problems) {
         for (const auto& problem : problems) {
-            const auto step = next_step_for(problem, name);
-            auto& out = all.append(Json::Value());
-            out["code"] = problem.code;
-            out["message"] = problem.message;
-            out["next_step"] = step;
+            const auto step = problem["next_step"].asString();
             terminal_.write(
-                fmt::format("  {}: {}\n{}", printable(problem.code), printable(problem.message),
+                fmt::format("  {}: {}\n{}", printable(problem["code"].asString()),
+                            printable(problem["message"].asString()),
                             step.empty() ? "" : terminal_.suggested("    next: " + step + "\n")));
         }
-        return all;
     }
 
-    void print_report(const MirrorReport& report) {
-        terminal_.write(
-            fmt::format("{}: {}: {}\n", report.name, to_string(report.phase), report.summary));
-        auto& out = terminal_.result()["mirrors"].append(Json::Value());
-        out["name"] = report.name;
-        out["phase"] = std::string(to_string(report.phase));
-        out["lag_records"] = report.is_lag_known ? report.reading.records : Json::Value();
-        out["lag_seconds"] = report.is_lag_known ? report.reading.seconds : Json::Value();
-        for (const auto& [key, time] : {std::pair{"measured", report.reading.measured},
-                                        std::pair{"translated", report.reading.translated}}) {
-            out[key] = time == 0 ? Json::Value() : time_text(time);
+    int finish(const Json::Value& outcome) {
+        for (const auto& warning : outcome["warnings"]) {
+            warn(warning.asString());
         }
-        out["problems"] = print_problems(report.problems, report.name);
-    }
-
-    int finish(const SwitchOutcome& outcome) {
-        for (const auto& [code, message] : outcome.warnings) {
-            warn(fmt::format("{}: {}", code, message));
-        }
-        terminal_.write(outcome.refusals.empty() ? ""
-                                                 : "no: the clients must stay on the source\n");
-        terminal_.result()["refusals"] = print_problems(outcome.refusals, name_);
-        if (!outcome.refusals.empty()) {
+        terminal_.result()["refusals"] = outcome["refusals"];
+        if (!outcome["refusals"].empty()) {
+            terminal_.write("no: the clients must stay on the source\n");
+            print_problems(outcome["refusals"]);
             return kExitRefused;
         }
-        print_groups(outcome.groups);
+        print_groups(outcome["groups"]);
         terminal_.write(read_.flag("dry-run")
                             ? "yes: the cutover is possible now\n"
                             : "their positions are committed, and later writes to the source are "
@@ -281,8 +339,7 @@ int run_on_target(const Reader& read, const ClusterChoice& choice, Terminal& ter
         if (!read.all_arguments().empty()) {
             TRY_VOID(check_mirror_name(read.argument()));
         }
-        TRY(const auto cluster, direct_cluster(choice));
-        return (MirrorCommand(read, choice, terminal, cluster).*command)();
+        return (MirrorCommand(read, choice, terminal).*command)();
     };
     const auto code = run();
     return code ? *code : report_error(terminal, code.error());
@@ -309,19 +366,25 @@ std::vector<CommandSpec> mirror_rows() {
         {.path = "mirror create",
          .run = run_on_target<&MirrorCommand::create>,
          .summary = "Prepare to copy topics from another Kafka cluster",
-         .text = "Creates the topics with the source's partitions, retention, cleanup policy and "
-                 "record size. A topic that exists must be empty. The source is never changed.\n"
+         .text = "Creates the topics with the source's partitions and settings, and lists the "
+                 "settings that it leaves out. It refuses if the copies do not fit on the disks. A "
+                 "topic that exists must be empty. The source is never changed.\n"
                  "Repeat the command to add new topics and partitions; it remembers all options "
                  "but --command-config.",
          .arguments = {name},
          .options = {text_option("from", "HOST:PORT",
                                  "Brokers of the source (default: bootstrap.servers in the file)"),
-                     source, text_option("topics", "REGEX", "The topics to copy (default: all)"),
+                     source,
+                     text_option("topics", "REGEX", "The topics to copy (default: all)"),
                      text_option("groups", "REGEX",
                                  "The consumer groups that get positions (default: all)"),
                      text_option("user", "USER",
                                  "Give this user the ACLs that `mirror run` needs on this cluster"),
-                     dry_run(), result_output()},
+                     {.name = "ignore-free-space",
+                      .value = flag(),
+                      .help = "Create the topics even if their estimated size does not fit"},
+                     dry_run(),
+                     result_output()},
          .examples = {{"ballast mirror create old --from old:9092 --topics 'orders.*'", ""}},
          .exit_codes = {{0, "the mirror has its topics"}, unreachable, refused}},
         {.path = "mirror run",
@@ -330,6 +393,7 @@ std::vector<CommandSpec> mirror_rows() {
          .text = "Runs MirrorMaker 2, measures the lag every ten seconds, and keeps the groups' "
                  "positions for a failover. It needs no local state, and waits for a cluster that "
                  "is down. After a switch, it only reports late writes to the source.\n"
+                 "The client files may have tuning keys, such as fetch.max.bytes and linger.ms. "
                  "KAFKA_HEAP_OPTS, KAFKA_OPTS and KAFKA_LOG4J_OPTS are honored.",
          .arguments = {name},
          .options = {source,
@@ -339,6 +403,9 @@ std::vector<CommandSpec> mirror_rows() {
                      text_option("to", "HOST:PORT",
                                  "Brokers of this cluster (default: bootstrap.servers in that "
                                  "file, or else those of the chosen cluster)"),
+                     {.name = "tasks",
+                      .value = integer("COUNT", 1, 256),
+                      .help = "MirrorMaker's tasks (default: one for each core, up to 8)"},
                      {.name = "kafka-home",
                       .value = value(ValueKind::folder, "DIR"),
                       .help = "Use the MirrorMaker of this unpacked Kafka 4"}},
@@ -363,14 +430,23 @@ std::vector<CommandSpec> mirror_rows() {
          .run = run_on_target<&MirrorCommand::cut_over>,
          .summary = "End a mirror once everything is copied",
          .text = "Stop the source's producers and consumers first. The command refuses, with every "
-                 "reason, until all records that the source still has are copied. It then stops "
+                 "reason, until every moved group can read all its unread records on this cluster, "
+                 "and compacted topics have the source's last value for every key. It then stops "
                  "MirrorMaker and commits each group's position. A position that is uncertain may "
                  "repeat records, but never skips one. It can be repeated.",
          .arguments = {name},
          .options = {source,
                      {.name = "accept-loss",
                       .value = flag(),
-                      .help = "Accept that either cluster has lost or deleted records"},
+                      .help = "Accept lost records in all topics"},
+                     {.name = "accept-loss-in",
+                      .value = value(ValueKind::text, "TOPIC"),
+                      .help = "Accept lost records in this topic",
+                      .repeatable = true},
+                     {.name = "scan-limit",
+                      .value = value(ValueKind::text, "SIZE"),
+                      .fallback = "512Mi",
+                      .help = "How much it may read to find positions, and again to compare keys"},
                      overwrite,
                      {.name = "quiet-period",
                       .value = duration("DURATION", 5, 3600),

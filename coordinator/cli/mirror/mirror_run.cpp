@@ -1,6 +1,8 @@
 // `ballast mirror run` supervises MirrorMaker, measures the lag and translates the groups' offsets.
 #include <fmt/format.h>
 
+#include <thread>
+
 #include "common/base/display_width.hpp"
 #include "common/base/files.hpp"
 #include "common/base/plural.hpp"
@@ -13,9 +15,9 @@
 #include "coordinator/cli/mirror/mirror_clients.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/mirror/broker_link.hpp"
 #include "coordinator/mirror/maker_settings.hpp"
-#include "coordinator/mirror/mirror_report.hpp"
-#include "coordinator/mirror/mirror_survey.hpp"
+#include "coordinator/mirror/mirror_monitor.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -25,6 +27,8 @@ using namespace std::chrono_literals;
 
 constexpr int kMostMakerRestarts = 3;
 constexpr auto kMirrorStall = 60s;
+// The next reading follows soon, so each one waits only briefly.
+constexpr Patience kReadingPatience{.failures = 3s, .throttling = 5s};
 
 Result<MakerClient> maker_client(const coordinator::DirectCluster& cluster,
                                  const std::string& file) {
@@ -100,9 +104,7 @@ class MirrorRunner {
     std::map<std::string, std::int64_t> copied_;  // MirrorMaker runs with these partition counts.
     std::set<std::string> started_names_;
     SteadyTime started_;
-    TranslationPass pass_{.most_records = 100'000};
-    Millis pass_began_ = 0;
-    SteadyTime next_translation_;
+    MirrorMonitor monitor_{store_};
     int restarts_ = 0;
     std::string failure_;
     std::string group_failure_;
@@ -135,7 +137,8 @@ class MirrorRunner {
 
     Result<void> run_round() {
         target_.reset();
-        TRY(target_, MirrorCluster::connect(direct_target_, MirrorCluster::Side::target));
+        TRY(target_,
+            connect_cluster(direct_target_, MirrorCluster::Side::target, kReadingPatience));
         auto loaded = store_.load(*target_);
         if (!loaded && loaded.error().kind == ErrorKind::not_found) {
             stop_maker("the mirror no longer exists");
@@ -176,14 +179,14 @@ class MirrorRunner {
             TRY(direct_source_, open_mirror_source(read_, definition));
         }
         state_.reading.reaches_source = false;
-        TRY(const auto source, MirrorCluster::connect(direct_source_, MirrorCluster::Side::source));
+        TRY(const auto source,
+            connect_cluster(direct_source_, MirrorCluster::Side::source, kReadingPatience));
         state_.reading.reaches_source = true;
         if (state_.phase == Phase::copying) {
             TRY_VOID(forget_earlier_positions());
         }
-        const auto now = to_millis(clock_.wall());
         MirrorSurvey survey(*source, *target_, state_);
-        const auto surveyed = survey.measure(offsets_, now, false);
+        const auto surveyed = survey.measure(offsets_, false);
         if (std::ranges::any_of(survey.dropped,
                                 [&](const auto& id) { return copied_.contains(id); })) {
             stop_maker("the topics have changed");
@@ -200,20 +203,10 @@ class MirrorRunner {
             }
             return {};
         }
-        Records changes;
-        for (const auto& [id, topic] : survey.topics) {
-            put(changes, id, state_.progress[id]);
-        }
-        TRY_VOID(store_.write(*target_, changes));
-        reading.measured = now;
-        reading.records = survey.records;
-        reading.seconds = survey.seconds;
-        reading.problems = survey.problems;
+        TRY_VOID(monitor_.record(survey));
         TRY_VOID(supervise(*source, survey));
-        translate_if_due(survey, now);
-        TRY(const auto shorter, survey.find_shorter_retention());
-        add_problem(reading.problems, kRetentionShorter,
-                    "the target deletes records earlier than the source in", shorter);
+        monitor_.review(survey);
+        log_change(group_failure_, monitor_.failure());
         return {};
     }
 
@@ -288,40 +281,17 @@ class MirrorRunner {
         TRY(const auto from,
             maker_client(*direct_source_, read_.text("command-config").value_or("")));
         TRY(const auto to, maker_client(*direct_target_, read_.text("target-config").value_or("")));
-        log(
-            fmt::format("starting MirrorMaker for {}; its checkpoint and heartbeat connectors are "
-                        "turned off, and it reports that as two errors",
-                        counted(topics.size(), "topic")));
+        const auto tasks = read_.integer("tasks").value_or(
+            default_tasks(topics, std::thread::hardware_concurrency()));
+        log(fmt::format(
+            "starting MirrorMaker for {} with {}; its checkpoint and heartbeat connectors "
+            "are turned off, and it reports that as two errors",
+            counted(topics.size(), "topic"), counted(tasks, "task")));
         started_ = clock_.steady();
         for (const auto& [id, topic] : topics) {
             started_names_.insert(topic.name);
         }
-        return maker_.start(maker_settings(name_, from, to, topics));
-    }
-
-    // The lag matters more, so this takes at most a third of the time, and its failure is only
-    // noted.
-    void translate_if_due(MirrorSurvey& survey, Millis now) {
-        if (const auto began = clock_.steady(); began >= next_translation_) {
-            pass_began_ = pass_.next_topic.empty() ? now : pass_began_;
-            pass_.until = began + 10s;
-            const auto done = store_positions(survey);
-            log_change(group_failure_, done ? "" : done.error().message);
-            state_.reading.translated =
-                done && pass_.next_topic.empty() ? pass_began_ : state_.reading.translated;
-            next_translation_ = began + 3 * (clock_.steady() - began);
-        }
-        if (!group_failure_.empty() && !is_recent(state_.reading.translated, now)) {
-            state_.reading.problems.push_back({kPositionsOld, group_failure_});
-        }
-    }
-
-    Result<void> store_positions(MirrorSurvey& survey) {
-        TRY(const auto groups, survey.read_groups());
-        TRY(const auto positions, survey.translate_groups(groups, pass_));
-        Records changes;
-        put(changes, "group", positions, state_.groups);
-        return store_.write(*target_, changes);
+        return maker_.start(maker_settings(name_, from, to, topics, tasks));
     }
 };
 

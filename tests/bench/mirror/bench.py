@@ -1,6 +1,7 @@
-"""Times a mirror's copy beside MirrorMaker's defaults, and a cutover of 1,000 partitions and 50 groups."""
+"""Times a mirror's copy beside MirrorMaker's defaults, and counts the requests of cutovers with 50 groups."""
 
 import argparse
+import collections
 import json
 import pathlib
 import sys
@@ -16,6 +17,8 @@ from mirroring import Mirroring  # noqa: E402
 
 RECORDS = 3_000_000
 QUIET = 5
+# The target's other requests come from its coordinator and its controller all the time.
+CUTOVER_REQUESTS = ("ListOffsets", "OffsetCommit", "Produce", "DescribeConfigs", "IncrementalAlterConfigs")
 
 
 class Bench(Mirroring):
@@ -82,21 +85,36 @@ class Bench(Mirroring):
         )
         return self.time_copy(f"{alias}.bulk")
 
-    def cut_over(self):
+    def requests(self):
+        """Counts what both brokers have received, apart from the requests that read records."""
+        nodes = json.loads(self.ballast("status", "-o", "json"))["nodes"]
+        counts = collections.Counter()
+        for side, pid in (("source", (self.folder / "1.pid").read_text()), ("target", nodes[0]["pid"])):
+            for kind, count in (one.split("=") for one in self.source.requests(pid).split()):
+                if not kind.startswith("Fetch") and (side == "source" or kind in CUTOVER_REQUESTS):
+                    counts[f"{side} {kind}"] = int(count)
+        return counts
+
+    def cut_over(self, name, partitions):
         """The groups commit after the mirror has stopped, so that no position is known beforehand."""
-        topics = [f"wide-{number}" for number in range(50)]
+        topics = [f"{name}-{number}" for number in range(50)]
         for topic in topics:
-            self.source.create(topic, 20)
-            self.source.send(topic, 4000, 200)
-        self.mirror("create", "wide", "--from", self.kafka.bootstrap, "--topics", "wide-.*")
-        self.run_mirror("wide")
-        self.await_caught_up("wide")
+            self.source.create(topic, partitions // 50)
+            self.source.send(topic, 4 * partitions, 200)
+        choice = ("--topics", f"{name}-.*", "--groups", f"{name}-.*")
+        self.mirror("create", name, "--from", self.kafka.bootstrap, *choice)
+        self.run_mirror(name)
+        self.await_caught_up(name)
         self.stop_mirror()
         for number in range(50):
-            self.source.position(f"group-{number}", 1 + 2 * number, *(topics * 2)[number : number + 10])
+            self.source.position(f"{name}-{number}", 1 + 2 * number, *(topics * 2)[number : number + 10])
+        before = self.requests()
         began = time.monotonic()
-        self.mirror("cutover", "wide", "--quiet-period", f"{QUIET}s", says=["50 consumer groups"])
-        return time.monotonic() - began - QUIET
+        self.mirror("cutover", name, "--quiet-period", f"{QUIET}s", says=["50 consumer groups"])
+        seconds = time.monotonic() - began - QUIET
+        requests = self.requests() - before
+        print(f"{partitions} partitions: {requests.total()} requests: {dict(requests)}")
+        return seconds, requests.total()
 
 
 def main():
@@ -109,7 +127,9 @@ def main():
         for number in range(parser.parse_args().runs):
             runs["defaults"].append(bench.copy_with_defaults(f"run{number}"))
             runs["mirror"].append(bench.copy_with_ballast())
-        runs["cutover"] = [bench.cut_over()]
+        _, few = bench.cut_over("narrow", 100)
+        seconds, many = bench.cut_over("wide", 1000)
+        runs["cutover"] = [seconds]
     finally:
         bench.doCleanups()
     figures = report.figures(runs)
@@ -117,7 +137,8 @@ def main():
     goals = json.loads((pathlib.Path(__file__).parent / "goals.json").read_text())
     values = {
         "copy": figures["mirror"]["median"] / figures["defaults"]["median"],
-        "cutover": runs["cutover"][0],
+        "cutover": seconds,
+        "requests": many / few,
     }
     report.write("mirror", figures, goals, values, report.judge(goals, values))
 

@@ -1,15 +1,17 @@
 """Measures what an agent's periodic readings cost, beside those of 0.3.0, on brokers with 3,000 partitions.
 
-Both use the `release` preset, in which most of the agent is not optimized."""
+Both agents are optimized as in the packages. The other programs come from the `release` preset."""
 
 import argparse
 import contextlib
 import json
 import os
 import pathlib
+import shutil
 import signal
 import statistics
 import subprocess
+import tempfile
 import time
 
 import clusters
@@ -53,6 +55,23 @@ def measure(nodes, seconds):
     return {name: 100 * (after - before[name]) / seconds for name, after in used().items()}
 
 
+def with_optimized_agent(tree, stack):
+    """The flags are given again, because the tree of a release has lost them."""
+    presets = json.loads(pathlib.Path("CMakePresets.json").read_text())["configurePresets"]
+    flags = next(one for one in presets if one["name"] == "optimized")["cacheVariables"]["CMAKE_CXX_FLAGS"]
+    flags = flags.replace("${sourceDir}", str(tree))
+    for command in (
+        ["cmake", "--preset", "optimized", f"-DCMAKE_CXX_FLAGS={flags}"],
+        ["ninja", "-C", "build/optimized", "ballast-agent"],
+    ):
+        subprocess.run(command, cwd=tree, check=True, stdout=subprocess.DEVNULL)
+    folder = pathlib.Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="ballast-bench-")))
+    for name in ("ballast", "ballast-coordinator", "ballast-init"):
+        shutil.copy(tree / "build/release/bin" / name, folder)
+    shutil.copy(tree / "build/optimized/bin/ballast-agent", folder)
+    return folder
+
+
 def start(name, programs, stack):
     cluster = clusters.Ballast("--brokers", "1", kafka="4.4.0", programs=programs)
     cluster.names[1] = name  # Two clusters cannot have the same one.
@@ -79,10 +98,8 @@ def main():
     tree = subprocess.check_output(["tests/integration/released/build", BASELINE], text=True).strip()
     samples = {}
     with contextlib.ExitStack() as stack:
-        both = {
-            "0.3.0": start("baseline", pathlib.Path(tree, "build/release/bin"), stack),
-            "current": start("current", pathlib.Path("build/release/bin").resolve(), stack),
-        }
+        baseline, current = (with_optimized_agent(pathlib.Path(one).resolve(), stack) for one in (tree, "."))
+        both = {"0.3.0": start("baseline", baseline, stack), "current": start("current", current, stack)}
         nodes = {name: cluster.nodes()["kafka-0"] for name, cluster in both.items()}
         for phase in ("idle", "failing"):
             for cluster in both.values() if phase == "failing" else ():

@@ -4,6 +4,8 @@ import java.io.InputStreamReader;
 import java.time.Duration;
 import java.util.*;
 import java.util.function.Function;
+import javax.management.ObjectName;
+import javax.management.remote.*;
 import org.apache.kafka.clients.admin.*;
 import org.apache.kafka.clients.consumer.*;
 import org.apache.kafka.clients.producer.*;
@@ -100,6 +102,21 @@ public class Applications {
     return String.join(";", lines);
   }
 
+  /** Returns how many requests of each type the broker with this process ID has received. */
+  static String requests(String pid) throws Exception {
+    var broker = com.sun.tools.attach.VirtualMachine.attach(pid);
+    var address = new JMXServiceURL(broker.startLocalManagementAgent());
+    broker.detach();
+    var counts = new TreeMap<String, Long>();
+    try (var connector = JMXConnectorFactory.connect(address)) {
+      var beans = connector.getMBeanServerConnection();
+      for (var name : beans.queryNames(new ObjectName("kafka.network:name=RequestsPerSec,*"), null)) {
+        counts.merge(name.getKeyProperty("request"), (Long) beans.getAttribute(name, "Count"), Long::sum);
+      }
+    }
+    return counts.toString().replaceAll("[{},]", "");
+  }
+
   static Object obey(String[] words) throws Exception {
     switch (words[0]) {
       case "create" -> {
@@ -144,6 +161,7 @@ public class Applications {
       }
       case "dump" -> { return read("nobody", partitions(words[1]), record -> record.value()); }
       case "total" -> { return total(words[1]); }
+      case "requests" -> { return requests(words[1]); }
       case "snapshot" -> { return snapshot(); }
       default -> throw new IllegalArgumentException(words[0]);
     }

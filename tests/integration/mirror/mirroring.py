@@ -12,8 +12,6 @@ import warnings
 import bare_kafka
 from bare_kafka import wait_for
 
-BALLAST = pathlib.Path(os.environ["BALLAST_BIN"]) / "ballast"
-
 
 class Applications:
     """Calls the commands of Applications.java as methods."""
@@ -42,6 +40,7 @@ class Applications:
 
 class Mirroring(unittest.TestCase):
     maxDiff = 2000
+    program = pathlib.Path(os.environ["BALLAST_BIN"]) / "ballast"
     source_file = ()  # These are the options that name the client files.
     target_file = ()
 
@@ -83,7 +82,7 @@ class Mirroring(unittest.TestCase):
 
     def ballast(self, *words, code=0, says=()):
         done = subprocess.run(
-            [BALLAST, *map(str, words)],
+            [self.program, *map(str, words)],
             capture_output=True,
             text=True,
             timeout=400,
@@ -103,7 +102,7 @@ class Mirroring(unittest.TestCase):
         return self.ballast("mirror", verb, name, *self.source_file, *words, **expected)
 
     def run_mirror(self, name):
-        command = [BALLAST, "mirror", "run", name, *self.source_file, *self.target_file]
+        command = [self.program, "mirror", "run", name, *self.source_file, *self.target_file]
         bare_kafka.start(self.folder, "mirror", command)
 
     def stop_mirror(self, how=signal.SIGTERM):

@@ -2,8 +2,10 @@
 """A mirror from a plaintext Kafka 2.8 without topic IDs into Kafka 3.9 with ZooKeeper."""
 
 import json
+import os
 import shutil
 import signal
+import subprocess
 import unittest
 
 import bare_kafka
@@ -45,6 +47,7 @@ class Oldest(Mirroring):
         self.await_caught_up("dr")
         self.check_lost_copy(target)
         self.check_rebuilt_source()
+        self.check_without_coordinator()
 
     def check_lost_copy(self, target):
         self.ballast("node", "stop", "kafka-0")
@@ -66,6 +69,14 @@ class Oldest(Mirroring):
         self.start_source(SOURCE)
         bare_kafka.wait_for("MirrorMaker is stopped", lambda: self.maker_pid() is None, 120)
         self.assertIn("another cluster answers", (self.folder / "mirror.log").read_text())
+
+    def check_without_coordinator(self):
+        pid = subprocess.check_output(["pgrep", "-f", f"ballast-coordinator .*{self.folder}/"])
+        os.kill(int(pid), signal.SIGKILL)
+        self.stop_mirror()
+        self.ballast("mirror", "failover", "dr", "--accept-loss", says=["start the clients"])
+        self.assertEqual(self.status("dr")["phase"], "failed-over")
+        self.ballast("mirror", "delete", "dr", "--yes")
 
 
 if __name__ == "__main__":

@@ -75,6 +75,7 @@ class Secured(Mirroring):
                     "sasl.jaas.config": f'{SCRAM} username="reader" password="s3cret";',
                     "ssl.truststore.location": folder / "trust.jks",
                     "ssl.truststore.password": "s3cret",
+                    "max.partition.fetch.bytes": 2000000,
                 },
             ),
         )
@@ -82,7 +83,8 @@ class Secured(Mirroring):
         self.start_target(TARGET)
         for user in ("admin", "mirror"):
             self.ballast("user", "create", user)
-        (folder / "writer").write_text(self.ballast("client-config", "mirror", "--with-password"))
+        writer = self.ballast("client-config", "mirror", "--with-password")
+        (folder / "writer").write_text(writer + "linger.ms=20\n")
         self.target_file = ("--target-config", folder / "writer")
         self.target = self.applications("target", self.ballast("client-config", "admin", "--with-password"))
 
@@ -90,7 +92,15 @@ class Secured(Mirroring):
         source = self.source
         for topic in (*PLAIN_TOPICS, "app.transactions", "app.trimmed"):
             source.create(topic, 3)
-        source.create("app.stamped", 2, "message.timestamp.type=LogAppendTime")
+        source.create(
+            "app.stamped",
+            2,
+            "message.timestamp.type=LogAppendTime",
+            "message.timestamp.after.max.ms=7200000",
+            "segment.ms=86400123",
+            "message.downconversion.enable=false",
+            "leader.replication.throttled.replicas=*",
+        )
         source.create(
             "app.compacted",
             1,
@@ -157,16 +167,40 @@ class Secured(Mirroring):
         ]
         for topic in {one.name.rpartition("-")[0] for one in self.folder.glob("new/**/__ballast_mirror.*")}:
             texts.append(self.target.dump(topic).encode())
-        self.assertTrue(any(b"${file:" in text for text in texts))
+        for key in (b"max.partition.fetch.bytes}", b"linger.ms}", b"sasl.jaas.config}"):
+            self.assertTrue(any(key in text for text in texts), key)
         for secret in ("s3cret", password):
             self.assertFalse(any(secret.encode() in text for text in texts))
             self.assertNotIn(secret, (self.folder / "mirror.log").read_text())
 
+    def use_token(self, name, role):
+        (self.folder / "token").write_text(self.ballast("token", "create", name, "--role", role))
+        self.ballast("token", "use", "--file", "token")
+
+    def check_viewer(self):
+        self.ballast("token", "use", "--reset")
+        self.use_token("victor", "viewer")
+        self.ballast("mirror", "status", "old")
+        refused = {"code": 4, "says": ["does not allow this"]}
+        self.mirror("cutover", "old", *QUICK, **refused)
+        self.mirror("create", "old", **refused)
+        self.ballast("mirror", "delete", "old", "--yes", **refused)
+        self.ballast("token", "use", "--reset")
+
+    def check_events(self, *texts):
+        lines = self.ballast("events").splitlines()
+        for text in texts:
+            self.assertTrue(any(text in line and "alice" in line for line in lines), (text, lines))
+
     def check_cutover(self):
         self.fill_source()
-        self.mirror(
-            "create", "old", "--from", self.kafka.bootstrap, "--topics", r"app\..*", "--user", "mirror"
-        )
+        choice = ("--from", self.kafka.bootstrap, "--topics", r"app\..*", "--user", "mirror")
+        left_out = [
+            "downconversion.enable=false is left out",
+            "throttled.replicas=* is left out",
+            "with all replicas, and ",
+        ]
+        self.mirror("create", "old", *choice, says=left_out)
         self.assertIn("1800000000", self.ballast("topic", "describe", TOPICS[0], "-o", "json"))
         self.ballast("mirror", "status", "old", code=1, says=["never run"])
         self.run_mirror("old")
@@ -178,26 +212,33 @@ class Secured(Mirroring):
         groups = {f"group-{percent}": percent for percent in (0, 3, 10, 25, 33, 50, 61, 75, 80, 90, 99, 100)}
         for group, percent in groups.items():
             self.source.position(group, percent, *TOPICS)
+        self.source.position("partial", 100, TOPICS[0])
         before = self.source.snapshot()
         self.await_caught_up("old")
         self.check_secrets()
+        self.check_viewer()
+        self.use_token("alice", "operator")
         self.target.position("group-50", 0, TOPICS[0])
+        self.target.position("partial", 100, TOPICS[1])
         self.mirror("cutover", "old", *QUICK, code=4, says=["GROUP_HAS_OFFSETS"])
         said = self.mirror("cutover", "old", "--overwrite-offsets", says=["later writes to the source"])
-        self.assertIn("12 consumer groups", said)
+        self.assertIn("13 consumer groups", said)
+        rehearsed = self.target.unread("partial", TOPICS[1]).split()
+        self.assertEqual(len(rehearsed), int(self.target.total(TOPICS[1])))
         for group in groups:
             unread, gets = (set(one.unread(group, *TOPICS).split()) for one in (self.source, self.target))
             self.assertEqual(unread - gets, set(), group)
             # The target keeps what the source has compacted since.
             self.assertEqual({one for one in gets - unread if "compacted" not in one}, set(), group)
         self.assertEqual(before, self.source.snapshot())
-        self.assertIn("LogAppendTime", self.ballast("topic", "describe", "app.stamped"))
+        self.ballast("topic", "describe", "app.stamped", says=["LogAppendTime", "7200000", "86400123"])
         self.mirror("cutover", "old", says=["already complete"])
         self.source.send(TOPICS[2], 3)
         self.await_problem("old", "MIRROR_LATE_WRITES", "3 records")
         self.stop_mirror()
         self.ballast("mirror", "delete", "old", code=4, says=["--yes"])
         self.ballast("mirror", "delete", "old", "--yes")
+        self.check_events("cut over the mirror old with 13 topics", "deleted the mirror old")
 
     def creates_again(self):
         try:
@@ -282,6 +323,7 @@ class Secured(Mirroring):
         self.assertEqual(len(unread - gets), lost - 1)
         late = json.loads(self.ballast("group", "describe", "late", "-o", "json"))
         self.assertEqual([one["current_offset"] for one in late["partitions"]], [100])
+        self.check_events("set up the mirror dr", "failed over the mirror dr")
 
     def test_both_mirrors(self):
         self.start_clusters()

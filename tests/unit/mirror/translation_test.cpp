@@ -13,7 +13,6 @@ namespace ballast::mirror {
 namespace {
 
 struct ModelRecord : LogRecord {
-    std::uint64_t key = 0;
     std::int64_t origin = 0;  // This is its offset on the source.
     bool is_aborted = false;
 };
@@ -51,12 +50,12 @@ struct ModelLog {
                         }
                     }
                     return {};
-                },
-                .find_time = [this](std::int64_t time) -> Result<std::int64_t> {
-                    const auto found = std::ranges::find_if(
-                        records, [&](const auto& record) { return record.timestamp >= time; });
-                    return found == records.end() ? -1 : found->offset;
                 }};
+    }
+    std::int64_t find_time(std::int64_t time) const {
+        const auto found = std::ranges::find_if(
+            records, [&](const auto& record) { return record.timestamp >= time; });
+        return found == records.end() ? -1 : found->offset;
     }
 };
 
@@ -102,7 +101,7 @@ class MirroredHistory {
     }
 
     void produce() {
-        ModelRecord record{{}, random_.below(4), source_.end, random_.chance(15)};
+        ModelRecord record{{.key = random_.below(4)}, source_.end, random_.chance(15)};
         record.timestamp = !faults_.has_odd_timestamps ? source_.end / 8
                            : random_.chance(20)        ? -1
                                                        : up_to(2);
@@ -148,13 +147,14 @@ class MirroredHistory {
     }
 
     bool check_translation(bool hides_compaction) {
-        position_ = translate({.last_copied = stored_,
-                               .target = target_.view(),
-                               .source = source_.view(),
-                               .is_compacted = faults_.compacts && !hides_compaction,
-                               .most_records = random_.chance(10) ? 3 : 1000},
-                              committed_, position_)
-                        .value();
+        const CopiedPartition partition{.last_copied = stored_,
+                                        .target = target_.view(),
+                                        .source = source_.view(),
+                                        .is_compacted = faults_.compacts && !hides_compaction};
+        ScanBudget budget{.each = random_.chance(10) ? 300 : 100'000};
+        const auto begun = begin_translation(partition, committed_, position_).value();
+        const auto at_time = target_.find_time(begun.record.value_or(LogRecord()).timestamp);
+        position_ = finish_translation(partition, begun, at_time, budget).value();
         auto complete = target_;
         for (std::int64_t next = next_, before = -1; std::exchange(before, next) != next;) {
             copy_next(source_, next, complete);

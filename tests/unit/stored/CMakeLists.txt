@@ -1,6 +1,7 @@
 ballast_test(stored_test SOURCES drained_test.cpp healing_test.cpp maintained_test.cpp migrating_test.cpp
-    owned_test.cpp pooled_test.cpp records_test.cpp repairing_test.cpp splitting_test.cpp stored_test.cpp
-  DEPS ballast_agent_preparation ballast_cli ballast_coordinator_identity
+    mirrored_test.cpp owned_test.cpp pooled_test.cpp records_test.cpp repairing_test.cpp splitting_test.cpp
+    stored_test.cpp
+  DEPS ballast_agent_preparation ballast_cli ballast_coordinator_identity ballast_coordinator_mirror_rules
     ballast_coordinator_reconcile ballast_coordinator_store ballast_coordinator_upkeep_rules
     ballast_platform_kubernetes)
 target_compile_definitions(stored_test
@@ -9,6 +10,7 @@ target_compile_definitions(stored_test
     BALLAST_DRAINED="${CMAKE_CURRENT_SOURCE_DIR}/drained"
     BALLAST_HEALING="${CMAKE_CURRENT_SOURCE_DIR}/healing"
     BALLAST_MAINTAINED="${CMAKE_CURRENT_SOURCE_DIR}/maintained"
+    BALLAST_MIRRORED="${CMAKE_CURRENT_SOURCE_DIR}/mirrored"
     BALLAST_OWNED="${CMAKE_CURRENT_SOURCE_DIR}/owned"
     BALLAST_REPAIRING="${CMAKE_CURRENT_SOURCE_DIR}/repairing"
     BALLAST_SPLITTING="${CMAKE_CURRENT_SOURCE_DIR}/splitting"
