@@ -83,13 +83,21 @@ Result<void> ClusterStart::start_node(const std::string& name) {
                                                        folder.root, "--agent", agent_binary()},
                                                       folder.init_log()));
     started_.emplace_back(name, process);
+    queued_.erase(name);
     return {};
 }
 
-Result<void> ClusterStart::start_nodes() {
+Result<void> ClusterStart::start_nodes(std::size_t places) {
+    std::size_t brokers = 0;
     for (const auto& node : nodes_) {
         const auto* plan = plan_of(node.name);
-        if (starts_node(node) && (plan == nullptr || !plan->lost_jvm)) {
+        if (!starts_node(node) || (plan != nullptr && plan->lost_jvm)) {
+            continue;
+        }
+        if (node.role == Role::kafka && !node.quorum.has_controller(node.id) &&
+            ++brokers > places) {
+            queued_.insert(node.name);
+        } else {
             TRY_VOID(start_node(node.name));
         }
     }

@@ -329,7 +329,7 @@ WaitedNode ClusterStart::waited_node(const std::string& name) const {
     const auto process =
         std::ranges::find(started_, name, &std::pair<std::string, ProcessIdentity>::first);
     return {node(name), process == started_.end() ? std::nullopt : std::optional(process->second),
-            plan == nullptr ? "" : plan->note};
+            plan == nullptr ? "" : plan->note, queued_.contains(name)};
 }
 
 std::vector<WaitedNode> ClusterStart::waited() const {

@@ -5,6 +5,7 @@
 #include <boost/asio/io_context.hpp>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -68,7 +69,9 @@ class ClusterStart {
     // Hands the document to every node that is down. Errors: refused, with the agent's words.
     Result<void> accept_document(const std::function<bool()>& broken_off);
     // Starts what is down, but no node whose JVM runs without a ballast-init. Errors: io.
-    Result<void> start_nodes();
+    // Brokers beyond `places` are queued instead.
+    Result<void> start_nodes(std::size_t places);
+    const std::set<std::string>& queued() const { return queued_; }
     // Those are started one by one (takeover.hpp): a new init's agent ends the JVM at once.
     std::vector<LostNode> lost_nodes() const;
     // Errors: io.
@@ -127,6 +130,7 @@ class ClusterStart {
     std::vector<NodeIdentity> nodes_;
     std::vector<NodeVariables> variables_;  // of the same, in their order
     std::vector<std::pair<std::string, ProcessIdentity>> started_;
+    std::set<std::string> queued_;
     bool started_coordinator_ = false;
     std::optional<coordinator::NodeState> newer_;  // If it is set, present_ is its configuration.
     std::optional<Error> conflict_;

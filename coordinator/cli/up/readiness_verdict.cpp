@@ -29,7 +29,8 @@ Verdict judge_readiness(const std::vector<NodeWatch>& nodes, SteadyTime now, Ste
         return Verdict::timed_out;
     }
     const auto last_change = std::ranges::max(nodes, {}, &NodeWatch::changed).changed;
-    const bool idle = now - last_change >= kGrace;
+    const bool idle =
+        now - last_change >= kGrace && std::ranges::none_of(nodes, &NodeWatch::is_queued);
     return idle && std::ranges::any_of(nodes, is_stuck) ? Verdict::not_ready : Verdict::wait;
 }
 
@@ -47,6 +48,9 @@ bool is_born(const std::vector<NodeWatch>& nodes) {
 std::string describe(const NodeWatch& node) {
     if (node.init_status) {
         return fmt::format("its ballast-init exited with status {}", *node.init_status);
+    }
+    if (node.is_queued) {
+        return "it was still queued, and is only starting now";
     }
     if (!node.report) {
         return "its agent is not responding";

@@ -22,6 +22,8 @@ struct NodeWatch {
     std::optional<agent_api::NodeReport> report;
     std::optional<int> init_status;  // its ballast-init has ended, with this status
     SteadyTime changed;              // when state, reason or reachability changed last
+    bool is_queued = false;          // It waits for a place before it is started.
+    SteadyTime launched = {};
 };
 
 enum class Verdict : std::uint8_t {

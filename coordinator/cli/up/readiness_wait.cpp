@@ -10,6 +10,7 @@
 
 #include "common/agent_api/at_once.hpp"
 #include "coordinator/cli/output/progress.hpp"
+#include "coordinator/cli/up/start_queue.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -31,7 +32,8 @@ struct Watchers {
             watch.is_zookeeper = node.identity.role == Role::zookeeper;
             watch.is_controller = node.identity.quorum.has_controller(node.identity.id);
             watch.started_now = node.started.has_value();
-            watch.changed = input.clock.steady();
+            watch.changed = watch.launched = input.clock.steady();
+            watch.is_queued = node.is_queued;
             watches.push_back(std::move(watch));
             ready_at.emplace_back();
             heard.emplace_back();
@@ -105,6 +107,11 @@ LiveLine line_of(const Watchers& all, std::size_t index) {
                               note.empty() ? seconds_text(*ready_at - all.input.begin) : note),
                 {}};
     }
+    if (watch.is_queued) {
+        return {progress_line(terminal, watch.name, Colour::dim, "queued",
+                              fmt::format("{} brokers start at a time", all.input.places)),
+                {}};
+    }
     if (!watch.report && !watch.init_status) {
         return {progress_line(terminal, watch.name, Colour::dim,
                               watch.started_now ? "starting" : "waiting", ""),
@@ -129,17 +136,41 @@ void update_lines(Watchers& all) {
     }
 }
 
+void begin_watch(const asio::any_io_executor& executor, const std::shared_ptr<Watchers>& all,
+                 std::size_t index) {
+    asio::co_spawn(executor, watch_node(all, index), [](const std::exception_ptr& thrown) {
+        if (thrown) {
+            std::rethrow_exception(thrown);
+        }
+    });
+}
+
+Result<void> start_queued(const asio::any_io_executor& executor,
+                          const std::shared_ptr<Watchers>& all) {
+    const auto now = all->input.clock.steady();
+    auto free = free_start_places(all->watches, all->input.places, now);
+    for (std::size_t i = 0; i < all->nodes.size() && free > 0; ++i) {
+        if (auto& watch = all->watches[i]; watch.is_queued) {
+            TRY(all->nodes[i].started, all->input.start(watch.name));
+            watch.is_queued = false;
+            watch.started_now = true;
+            watch.changed = watch.launched = now;
+            begin_watch(executor, all, i);
+            --free;
+        }
+    }
+    return {};
+}
+
 }  // namespace
 
 asio::awaitable<WaitResult> wait_until_ready(WaitInput input, std::vector<WaitedNode> nodes) {
     const auto executor = co_await asio::this_coro::executor;
     const auto all = std::make_shared<Watchers>(std::move(input), std::move(nodes), executor);
     for (std::size_t i = 0; i < all->nodes.size(); ++i) {
-        asio::co_spawn(executor, watch_node(all, i), [](const std::exception_ptr& thrown) {
-            if (thrown) {
-                std::rethrow_exception(thrown);
-            }
-        });
+        if (!all->nodes[i].is_queued) {
+            begin_watch(executor, all, i);
+        }
     }
     LiveArea area(all->input.terminal);
     asio::steady_timer timer(executor);
@@ -154,7 +185,7 @@ asio::awaitable<WaitResult> wait_until_ready(WaitInput input, std::vector<Waited
         }
         update_lines(*all);
         area.show(all->lines);
-        if (all->input.broken_off()) {
+        if (all->input.broken_off() || !start_queued(executor, all)) {
             break;
         }
         verdict = judge_readiness(all->watches, all->input.clock.steady(), all->input.deadline);

@@ -21,6 +21,7 @@ struct WaitedNode {
     NodeIdentity identity;
     std::optional<ProcessIdentity> started;  // the ballast-init that this command started
     std::string note;                        // "already running (process 12)"
+    bool is_queued = false;
 };
 
 struct WaitResult {
@@ -38,6 +39,9 @@ struct WaitInput {
     SteadyTime deadline;
     std::function<bool()> broken_off;
     std::function<void()> on_born;  // once, when a majority of the ZooKeeper servers serves
+    std::size_t places = 0;         // So many brokers may be starting at once.
+    // Starts a queued node. An error ends the wait as if it was broken off.
+    std::function<Result<ProcessIdentity>(const std::string&)> start = {};
 };
 
 // Asks each agent about ten times a second, all at once, and shows a line per node. Leaves the

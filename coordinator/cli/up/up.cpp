@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <boost/asio/co_spawn.hpp>
 #include <ranges>
+#include <thread>
 
-#include "common/base/display_width.hpp"
 #include "common/base/files.hpp"
 #include "common/base/plural.hpp"
 #include "common/base/text.hpp"
@@ -20,7 +20,9 @@
 #include "coordinator/cli/up/cluster_start.hpp"
 #include "coordinator/cli/up/first_verdict.hpp"
 #include "coordinator/cli/up/lost_quorum.hpp"
+#include "coordinator/cli/up/node_explanation.hpp"
 #include "coordinator/cli/up/offline_change.hpp"
+#include "coordinator/cli/up/start_queue.hpp"
 #include "coordinator/cli/up/stopper.hpp"
 #include "coordinator/cli/up/takeover.hpp"
 #include "coordinator/cli/up/up_report.hpp"
@@ -58,6 +60,7 @@ class Up {
     std::optional<Interrupts> interrupts_{std::in_place};  // empty during a prompt
     ClusterStart start_;
     SteadyTime begin_;
+    std::size_t places_ = start_places(std::thread::hardware_concurrency());
     bool has_coordinator_ = false;
     std::optional<Error> lost_quorum_;
     Json::Value node_results_{Json::arrayValue};
@@ -72,6 +75,8 @@ class Up {
     int check_machine();
     int make_and_start();
     void make_archives();
+    Result<ProcessIdentity> start_queued(const std::string& name);
+    void start_coordinator();
     void hear_coordinator();
     int renew_certificates();
     WaitResult wait_for(std::vector<WaitedNode> nodes);
@@ -79,7 +84,6 @@ class Up {
     int take_over();
     int cancel();
     int finish(const WaitResult& result);
-    void explain(const NodeWatch& node);
 };
 
 void Up::phase(std::string_view subject, std::string_view state, SteadyTime since) {
@@ -231,11 +235,32 @@ int Up::make_and_start() {
     if (const auto forgotten = forget_clean_stop(start_.folder()); !forgotten) {
         return fail_with(forgotten.error());
     }
-    if (const auto started = start_.start_nodes(); !started) {
+    if (const auto started = start_.start_nodes(places_); !started) {
         print_error(terminal_, started.error());
         return cancel();
     }
     return kExitDone;
+}
+
+Result<ProcessIdentity> Up::start_queued(const std::string& name) {
+    if (const auto started = start_.start_node(name); !started) {
+        print_error(terminal_, started.error());
+        return std::unexpected(started.error());
+    }
+    start_coordinator();
+    return start_.waited_node(name).started.value_or(ProcessIdentity());
+}
+
+// It would take queued brokers for failed ones, and place new topics without them.
+void Up::start_coordinator() {
+    if (!start_.queued().empty()) {
+        return;
+    }
+    const auto coordinator = start_.start_coordinator();
+    has_coordinator_ = coordinator.has_value();
+    if (!coordinator) {
+        print_warning(terminal_, "cannot start the coordinator: " + coordinator.error().message);
+    }
 }
 
 WaitResult Up::wait_for(std::vector<WaitedNode> nodes) {
@@ -254,11 +279,14 @@ WaitResult Up::wait_for(std::vector<WaitedNode> nodes) {
                     .begin = clock_.steady(),
                     .deadline = begin_ + options_.timeout,
                     .broken_off = gives_up,
-                    .on_born = [this] {
-                        if (const auto born = start_.record_birth(); !born) {
-                            print_warning(terminal_, born.error().message);
-                        }
-                    }};
+                    .on_born =
+                        [this] {
+                            if (const auto born = start_.record_birth(); !born) {
+                                print_warning(terminal_, born.error().message);
+                            }
+                        },
+                    .places = places_,
+                    .start = [this](const std::string& name) { return start_queued(name); }};
     boost::asio::co_spawn(start_.io(), wait_until_ready(std::move(input), std::move(nodes)),
                           [&](const std::exception_ptr& thrown, WaitResult finished) {
                               if (thrown) {
@@ -279,6 +307,10 @@ WaitResult Up::wait_for(std::vector<WaitedNode> nodes) {
 
 int Up::wait() {
     const auto result = wait_for(start_.waited());
+    // Nothing would start them once this command has ended.
+    while ((result.verdict != Verdict::wait || lost_quorum_) && !start_.queued().empty() &&
+           start_queued(std::string(*start_.queued().begin()))) {
+    }
     if (result.verdict == Verdict::wait) {
         return lost_quorum_ ? fail_with(*lost_quorum_) : cancel();
     }
@@ -341,28 +373,6 @@ int Up::cancel() {
     return kExitNo;
 }
 
-void Up::explain(const NodeWatch& node) {
-    print_problem(terminal_, fmt::format("{}: {}", node.name, describe(node)));
-    if (node.report && node.report->state == "HELD" && !node.report->next_step.empty()) {
-        terminal_.write_error("    next: " + printable(node.report->next_step) + "\n");
-    }
-    const auto folder = start_.folder().node(node.name);
-    if (!node.report || node.report->run_wanted()) {
-        const auto outcomes = processes_.run({{{start_.agent_binary(), "logs", "--node-dir",
-                                                folder.root, "--level", "WARN", "--tail", "1"}}},
-                                             [] { return false; });
-        const auto text = outcomes[0] && outcomes[0]->status == 0 ? trim(outcomes[0]->output) : "";
-        if (!text.empty()) {  // without the stack trace that may follow
-            terminal_.write_error(
-                fmt::format("    {}\n", printable(text.substr(0, text.find('\n')))));
-        }
-    }
-    if (node.init_status || !node.report) {
-        const auto log = node.init_status ? folder.init_log() : folder.agent_log();
-        terminal_.write_error("    see " + log.string() + "\n");
-    }
-}
-
 // Brokers serve without it: whatever it says, or does not, is no failure of `up`.
 void Up::hear_coordinator() {
     const auto since = clock_.steady();
@@ -406,7 +416,7 @@ int Up::finish(const WaitResult& result) {
     }
     for (const auto& node : result.nodes) {
         if (!is_ready(node)) {
-            explain(node);
+            explain_node(node, start_, processes_, terminal_);
         }
     }
     for (const auto& lost : start_.lost_nodes()) {
@@ -469,11 +479,7 @@ int Up::run() {
     for (const auto& line : ending_certificates(start_.folder(), clock_.wall())) {
         print_warning(terminal_, line);
     }
-    const auto coordinator = start_.start_coordinator();
-    has_coordinator_ = coordinator.has_value();
-    if (!coordinator) {
-        print_warning(terminal_, "cannot start the coordinator: " + coordinator.error().message);
-    }
+    start_coordinator();
     return wait();
 }
 

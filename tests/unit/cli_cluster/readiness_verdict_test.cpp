@@ -3,6 +3,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "coordinator/cli/up/start_queue.hpp"
+
 namespace ballast::cli {
 namespace {
 
@@ -38,6 +40,39 @@ NodeWatch dead() {
     auto watch = node("");
     watch.init_status = 1;
     return watch;
+}
+
+TEST(StartQueue, OnlyABrokerThatIsStartingTakesAPlace) {
+    const auto takes_place = [](NodeWatch watch, seconds after = seconds(5)) {
+        watch.started_now = true;
+        return free_start_places({watch}, 6, kBegin + after) == 5;
+    };
+    for (const auto* const state : {"", "STOPPED", "PREPARING", "STARTING", "BACKOFF"}) {
+        EXPECT_TRUE(takes_place(node(state))) << state;
+    }
+    auto voter = node("STARTING");
+    voter.is_controller = true;
+    auto server = node("STARTING");
+    server.is_zookeeper = true;
+    for (const auto& watch : {node("RECOVERING"), node("SERVING"), node("HELD"), blind(), stopped(),
+                              dead(), voter, server}) {
+        EXPECT_FALSE(takes_place(watch)) << describe(watch);
+    }
+    EXPECT_FALSE(takes_place(node("STARTING"), seconds(120))) << "it may wait for a queued broker";
+    EXPECT_EQ(free_start_places({node("STARTING")}, 6, kBegin), 6U) << "it was already running";
+}
+
+TEST(StartQueue, HasAtLeastSixPlaces) {
+    EXPECT_EQ(start_places(0), 6U);
+    EXPECT_EQ(start_places(2), 6U);
+    EXPECT_EQ(start_places(16), 48U);
+}
+
+TEST(StartQueue, IsNotGivenUpBecauseOfABlockedNode) {
+    auto queued = node("");
+    queued.is_queued = true;
+    EXPECT_EQ(judge_readiness({node("HELD"), queued}, kBegin + seconds(60), kDeadline),
+              Verdict::wait);
 }
 
 struct Case {
