@@ -18,6 +18,8 @@
 #include "common/kafka/topic_partitions.hpp"
 #include "coordinator/model/cluster_view.hpp"
 #include "coordinator/model/disk_use.hpp"
+#include "coordinator/operations/auto_throttle.hpp"
+#include "coordinator/operations/move_window.hpp"
 #include "coordinator/operations/operation.hpp"
 #include "coordinator/plan/finding.hpp"
 #include "coordinator/plan/topic_limit.hpp"
@@ -91,7 +93,11 @@ struct MoveAttention {
     enum class Topics : std::uint8_t { not_known, limited, free };
     std::map<std::int32_t, std::int64_t> limits;  // that brokers have by their own word; 0: none
     Topics topics = Topics::not_known;
-    std::int64_t rate = 0;  // that they shall have
+    std::int64_t rate = 0;  // This is the lowest that one of them shall have.
+    std::map<std::int32_t, AutoThrottle> throttles;
+    SmallWindow window;
+    SteadyTime small_submitted;
+    bool removes_small = false;  // No small move begins before these old replicas are gone.
     SteadyTime adjusted{};
     std::size_t unanswered = 0;  // These requests set a throttle, and may arrive until then:
     SteadyTime may_arrive_until{};

@@ -14,13 +14,8 @@
 namespace ballast::coordinator {
 namespace {
 
-constexpr std::int64_t kFirst = 32 * kMebi;
-constexpr std::int64_t kLeast = 4 * kMebi;
-constexpr std::int64_t kMost = 10'240 * kMebi;
-constexpr std::chrono::seconds kAdjusted{5};
 constexpr std::chrono::seconds kOrderedAgain{2};  // an order that was not obeyed
-constexpr std::chrono::milliseconds kFelt{300};
-constexpr std::size_t kLongestList = 32'767;  // bytes of a string in Kafka's protocol
+constexpr std::size_t kLongestList = 32'767;      // bytes of a string in Kafka's protocol
 constexpr std::size_t kMostThrottledTopics = 1000;
 
 bool moves_bytes(const Operation& operation) {
@@ -90,13 +85,6 @@ std::vector<TopicLimit> no_topic_limits(const Moves& moves) {
     return out;
 }
 
-// A throttle far above the actual rate would take many halvings to protect clients again. No broker
-// copies faster than all brokers together. If no bytes seem to be left, the rate is unknown.
-bool is_throttle_used(const MoveAttention& moving, const MoveProgress& progress) {
-    return progress.bytes.done >= progress.bytes.all ||
-           progress.rate + moving.inbound >= moving.rate / 2;
-}
-
 // As fast as clients do not feel it, and never slower than what they write comes in.
 void adjust(const Operation& operation, MoveAttention& moving, const MoveProgress& progress,
             const Situation& now) {
@@ -104,19 +92,24 @@ void adjust(const Operation& operation, MoveAttention& moving, const MoveProgres
         moving.rate = operation.moves.limit;
         return;
     }
-    if (moving.rate == 0) {
-        moving.rate = kFirst;
+    const bool is_due = moving.rate > 0 && now.now - moving.adjusted >= AutoThrottle::kInterval;
+    if (is_due || moving.rate == 0) {
         moving.adjusted = now.now;
     }
-    if (now.now - moving.adjusted < kAdjusted) {
-        return;
+    // No broker copies faster than all together. If no bytes seem to be left, the rate is unknown.
+    const auto copied = progress.bytes.done >= progress.bytes.all ? -1 : progress.rate;
+    moving.rate = INT64_MAX;
+    for (const auto id : operation.moves.limited_brokers) {
+        auto& throttle = moving.throttles[id];
+        const auto* const node = serving_broker(now.view, id);
+        if (node != nullptr && node->clients_wait) {
+            throttle.sample(*node->clients_wait);
+        }
+        if (is_due) {
+            throttle.adjust(copied, moving.inbound);
+        }
+        moving.rate = std::min(moving.rate, throttle.rate());
     }
-    moving.adjusted = now.now;
-    const auto* const longest = find_longest_wait(now.view);
-    const bool is_felt = longest != nullptr && *longest->clients_wait > kFelt;
-    const auto ceiling = is_throttle_used(moving, progress) ? kMost : std::max(moving.rate, kFirst);
-    const auto rate = is_felt ? moving.rate / 2 : std::min(moving.rate / 2 * 3, ceiling);
-    moving.rate = std::min(std::max({rate, kLeast, 2 * moving.inbound}), kMost);
 }
 
 std::size_t throttles_under_way(const MoveAttention& moving, const Situation& now) {
@@ -209,15 +202,18 @@ bool keep_limits(Operation& operation, Attention& attention, const Situation& no
         return true;
     }
     auto& moving = attention.moving;
-    adjust(operation, moving, step.moved, now);
     const auto brokers = brokers_of(operation);
     operation.moves.limited_brokers = brokers;
+    adjust(operation, moving, step.moved, now);
+    const auto rate_of = [&](std::int32_t id) {
+        return operation.moves.limit > 0 ? operation.moves.limit : moving.throttles[id].rate();
+    };
     operation.moves.limited_topics = !operation.moves.on_disks;
     std::vector<const NodeView*> without;
     for (const auto id : brokers) {
         const auto* const node = serving_broker(now.view, id);
         const auto at = moving.limits.find(id);
-        if (node != nullptr && (at == moving.limits.end() || at->second != moving.rate)) {
+        if (node != nullptr && (at == moving.limits.end() || at->second != rate_of(id))) {
             without.push_back(node);
         }
     }
@@ -233,7 +229,7 @@ bool keep_limits(Operation& operation, Attention& attention, const Situation& no
             order_topics(operation.moves, now.view, moving.to_throttle, step);
         }
         for (const auto* const node : without) {
-            step.orders.push_back(limit_of(operation.moves, *node, moving.rate));
+            step.orders.push_back(limit_of(operation.moves, *node, rate_of(node->id)));
         }
         moving.unanswered = throttles_under_way(moving, now) + step.orders.size() - earlier;
         moving.may_arrive_until = now.now + kOrderObeyed;

@@ -6,8 +6,6 @@
 
 namespace ballast::coordinator {
 
-constexpr std::size_t kTakenAtOnce = 20;  // partitions by a broker
-
 // False where no broker is in hand. Of an operation that is cancelled all go back from now on.
 bool begin_move_step(Operation& operation, Attention& attention, const Situation& now, Step& step);
 

@@ -17,6 +17,7 @@
 #include "coordinator/operations/move_survey.hpp"
 #include "coordinator/operations/stalls.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/settled.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -148,18 +149,48 @@ void submit(std::vector<PartitionMove> moves, const ClusterView& view, Step& ste
         {.kind = OrderKind::move, .node = broker->name, .moves = std::move(moves)});
 }
 
+// The plan has no size if the partition is empty, or if no broker has reported it.
+bool is_small(const Moves& moves, const MoveAttention& moving, std::size_t move) {
+    const auto planned = (*moves.all)[move].bytes;
+    const auto measured = move < moving.sizes.size() ? moving.sizes[move] : MoveAttention::Size();
+    return (planned > 0 || measured.broker >= 0) &&
+           std::max(planned, measured.bytes) < kSmallPartition;
+}
+
+// A removal raises the leader epoch, and the partition's clients wait until every replica has seen
+// that. A broker that is still creating small replicas sees it only after the last one.
+std::size_t small_removals_allowed(const Moves& moves, const MoveSurvey& survey,
+                                   const OpenMoves& open, const MoveAttention& moving,
+                                   const Situation& now) {
+    constexpr std::chrono::seconds kCreationTakes{10};
+    const bool is_creating =
+        now.now - moving.small_submitted < kCreationTakes &&
+        std::ranges::any_of(
+            open.running,
+            [&](std::size_t i) {
+                return survey.place(i) == MovePlace::moves && is_small(moves, moving, i);
+            });
+    return moves.back ? kAskedAtOnce : is_creating ? 0 : moving.window.removals();
+}
+
 // The replicas of one side go once all of the other side are in sync. A cancel that has given up
 // keeps whichever side is. True if there is such a partition.
 bool remove_old_replicas(const Moves& moves, const MoveSurvey& survey, const OpenMoves& open,
-                         const MoveAttention& moving, const Situation& now, Step& step) {
+                         MoveAttention& moving, const Situation& now, Step& step) {
     std::vector<PartitionMove> due;
+    auto small_left = small_removals_allowed(moves, survey, open, moving, now);
+    moving.removes_small = false;
     for (const auto i : open.running) {
         const auto& move = (*moves.all)[i];
         if (survey.place(i) != MovePlace::doubled || due.size() >= kAskedAtOnce) {
             continue;
         }
         auto kept = moving.abandoned && !survey.takers(i).empty() ? move.to : survey.target(move);
-        if (survey.out_of_sync(i, kept).empty()) {
+        const bool is_in_sync = survey.out_of_sync(i, kept).empty();
+        const bool small = is_in_sync && is_small(moves, moving, i);
+        moving.removes_small = moving.removes_small || small;
+        if (is_in_sync && (!small || small_left > 0)) {
+            small_left -= small ? 1 : 0;
             due.push_back({.topic = move.topic,
                            .partition = move.partition,
                            .from = {},
@@ -193,17 +224,25 @@ void note_invalid_lists(Operation& operation, MoveAttention& moving, const Situa
 // As many as each broker may take at a time, and only those that Kafka throttles.
 void begin_next(const Moves& moves, const MoveSurvey& survey, const OpenMoves& open,
                 MoveAttention& moving, const Situation& now, Step& step) {
-    std::map<std::int32_t, std::size_t> takes;
+    std::map<std::int32_t, std::size_t> small_takes;
+    std::map<std::int32_t, std::size_t> large_takes;
     for (const auto i : open.running) {
         for (const auto id : survey.takers(i)) {
-            ++takes[id];
+            ++(is_small(moves, moving, i) ? small_takes : large_takes)[id];
         }
     }
     std::vector<PartitionMove> next;
     for (const auto i : open.ready) {
         const auto& takers = survey.takers(i);
-        if (next.size() >= kAskedAtOnce ||
-            std::ranges::any_of(takers, [&](auto id) { return takes[id] >= kTakenAtOnce; })) {
+        const bool small = is_small(moves, moving, i);
+        auto& takes = small ? small_takes : large_takes;
+        const auto most = small ? moving.window.size() : kTakenAtOnce;
+        const bool is_full =
+            std::ranges::any_of(takers, [&](auto id) { return takes[id] >= most; });
+        if (small && is_full) {
+            moving.window.note_full();
+        }
+        if (next.size() >= kAskedAtOnce || is_full || (small && moving.removes_small)) {
             continue;
         }
         if (!takers.empty() && !moving.throttled.contains(i)) {
@@ -215,6 +254,7 @@ void begin_next(const Moves& moves, const MoveSurvey& survey, const OpenMoves& o
         for (const auto id : takers) {
             ++takes[id];
         }
+        moving.small_submitted = small ? now.now : moving.small_submitted;
         const auto& move = (*moves.all)[i];
         next.push_back(
             {.topic = move.topic,
@@ -302,6 +342,8 @@ bool follow_moves(Operation& operation, Attention& attention, const Situation& n
                          survey.count(MovePlace::elsewhere));
     }
     moving.settled.reset();
+    moving.window.adjust(clients_waiting(now.view, attention.clients_may_wait).has_value(),
+                         now.now);
     moving.to_throttle = choose_throttled(moves, by_urgency(open));
     if (moving.abandoned) {
         tell_problems(moving, step);

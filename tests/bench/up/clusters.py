@@ -10,7 +10,7 @@ import tempfile
 import time
 import uuid
 
-BIN = pathlib.Path("build/optimized/bin").resolve()
+BIN = pathlib.Path(os.environ.get("BALLAST_BIN", "build/optimized/bin")).resolve()
 CACHE = pathlib.Path(os.environ.get("XDG_CACHE_HOME", pathlib.Path.home() / ".cache")) / "ballast"
 KAFKA = CACHE / "kafka/3.9.2"
 JAVA_HOME = pathlib.Path(os.environ.get("JAVA_HOME") or pathlib.Path(shutil.which("java")).resolve().parents[1])

@@ -43,6 +43,7 @@ class MovingCluster {
     std::string takers;
     std::string down;  // a broker that does not serve
     SteadyTime now = SteadyTime{} + std::chrono::hours{1};
+    std::chrono::milliseconds clients_wait{20};
     std::size_t most_at_once = 0;
     bool moved_without_limit = false;
 
@@ -71,7 +72,7 @@ class MovingCluster {
         for (auto& node : view.nodes) {
             node.heard = now;
             node.epoch = 7;
-            node.clients_wait = std::chrono::milliseconds{20};
+            node.clients_wait = clients_wait;
         }
         if (!down.empty()) {
             take_down(view, down);
@@ -150,7 +151,7 @@ class MovingReplicas : public ::testing::Test {
     Attention attention;
     Step step;  // the last one
 
-    void begin(std::int64_t limit = 0, std::int64_t bytes = 1000) {
+    void begin(std::int64_t limit = 0, std::int64_t bytes = 2'000'000) {
         std::vector<PartitionMove> moves;
         for (int i = 0; i < std::ssize(cluster.partitions); ++i) {
             moves.push_back(

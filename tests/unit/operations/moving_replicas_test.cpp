@@ -30,21 +30,56 @@ TEST_F(MovingReplicas, ComeAFewAtATimeAndNeverWithoutALimit) {
     expect_no_limit();
 }
 
+TEST_F(MovingReplicas, ComeInAWindowThatFollowsTheCanaryIfTheyAreSmall) {
+    const auto most_at_once = [&](std::int64_t bytes, int wait) {
+        cluster = {};
+        book = OperationBook();
+        attention = {};
+        cluster.partitions.resize(700);
+        cluster.clients_wait = std::chrono::milliseconds{wait};
+        begin(0, bytes);
+        EXPECT_TRUE(run(400));
+        EXPECT_THAT(cluster.replicas(), Each(kAfter));
+        EXPECT_FALSE(cluster.moved_without_limit);
+        return cluster.most_at_once;
+    };
+    EXPECT_GT(most_at_once(1000, 20), 200U);
+    EXPECT_LE(most_at_once(1000, 900), 50U);
+    EXPECT_EQ(most_at_once(0, 20), 20U) << "their sizes are unknown";
+}
+
+TEST_F(MovingReplicas, LoseNoOldReplicaWhileSmallOnesAreCreated) {
+    begin(0, 1000);
+    while (cluster.most_at_once == 0) {
+        tick();
+    }
+    cluster.partitions.back().left = 1000;
+    const auto has_both = [&] { return cluster.partitions.front().replicas.size() == 4; };
+    for (int second = 0; second < 7; ++second) {
+        tick();
+        EXPECT_TRUE(has_both());
+    }
+    for (int second = 0; second < 5; ++second) {
+        tick();
+    }
+    EXPECT_FALSE(has_both()) << "one that hangs holds up the others only for a while";
+}
+
 TEST_F(MovingReplicas, TellHowFarAndHowFastTheyAre) {
     begin();
     for (int i = 0; i < 7; ++i) {
         tick();
     }
     EXPECT_EQ(step.moved.partitions_done, 20U);
-    EXPECT_EQ(step.moved.bytes.all, 1000 * kPartitions);
-    EXPECT_EQ(step.moved.bytes.done, 20'000);
-    EXPECT_GT(step.moved.rate, 1000);
-    EXPECT_LT(step.moved.rate, 20'000);
+    EXPECT_EQ(step.moved.bytes.all, 2'000'000 * kPartitions);
+    EXPECT_EQ(step.moved.bytes.done, 40'000'000);
+    EXPECT_GT(step.moved.rate, 2'000'000);
+    EXPECT_LT(step.moved.rate, 40'000'000);
     ASSERT_THAT(step.moved.brokers, ::testing::SizeIs(1));
-    EXPECT_EQ(step.moved.brokers.at(3).done, 20'000);
+    EXPECT_EQ(step.moved.brokers.at(3).done, 40'000'000);
     attention.moving.copied[3] = 5000;
     tick();
-    EXPECT_EQ(step.moved.brokers.at(3).done, 45'000) << "with what is on its way";
+    EXPECT_EQ(step.moved.brokers.at(3).done, 80'005'000) << "with what is on its way";
 }
 
 TEST_F(MovingReplicas, HaveTheLimitThatWasAskedFor) {
