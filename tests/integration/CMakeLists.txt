@@ -90,7 +90,7 @@ foreach(filter TenTimes KilledAgainAndAgain)
     ENVIRONMENT GTEST_FILTER=*${filter}*)
 endforeach()
 ballast_integration_test(rack_roll_test SOURCES rack_roll_test.cpp TIMEOUT 3000)
-ballast_integration_test(large_cluster_test SOURCES large_cluster_test.cpp TIMEOUT 2400)
+ballast_integration_test(start_queue_test SOURCES start_queue_test.cpp TIMEOUT 900)
 ballast_integration_test(robustness_test SOURCES robustness_test.cpp TIMEOUT 1200)
 ballast_integration_share(robustness_test 1200 *ManyTimesInARow)
 ballast_integration_run(robustness_test.sample robustness_test TIMEOUT 300

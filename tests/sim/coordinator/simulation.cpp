@@ -201,7 +201,9 @@ class Simulation {
             coordinator::PartitionMove move{.topic = "orders",
                                             .partition = static_cast<std::int32_t>(i),
                                             .from = has,
-                                            .to = has};
+                                            .to = has,
+                                            // Every other one is small.
+                                            .bytes = std::ssize(all) % 2};
             std::ranges::for_each(move.to, [&](auto& id) { id = (id + 1) % history_.brokers; });
             if (i == 0 || random_.chance(70)) {
                 all.push_back(std::move(move));
