@@ -66,9 +66,14 @@ class KeyChecks {
 
     KeyComparison whole_log(const SurveyedPartition& partition) const {
         const auto& cleanup = partition.topic->source;
-        return {.expired_before = cleanup.ms == kUnlimited ? 0 : survey_.began - cleanup.ms,
-                .allows_extra_keys = cleanup.bytes != kUnlimited && partition.sample->start > 0 &&
-                                     partition.progress->tombstones == Tombstones::in_time};
+        KeyComparison whole{.expired_before =
+                                cleanup.ms == kUnlimited ? 0 : survey_.began - cleanup.ms};
+        // A key whose tombstone was missed looks like one that has expired.
+        if (partition.sample->start > 0 && partition.progress->tombstones == Tombstones::in_time) {
+            whole.extra_keys_before =
+                cleanup.bytes == kUnlimited ? whole.expired_before : INT64_MAX;
+        }
+        return whole;
     }
 
     static TopicProblem other_values(const SurveyedPartition& partition) {

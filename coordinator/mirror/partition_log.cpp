@@ -39,13 +39,13 @@ Result<KeyVerdict> compare_keys(const PartitionLog& source, const PartitionLog& 
                                 const KeyComparison& comparison, ScanBudget& budget) {
     struct LastRecord {
         std::size_t digest = 0;  // It is 0 if the key has no record that matters.
-        bool is_expired = false;
+        std::int64_t timestamp = -1;
     };
     std::unordered_map<std::size_t, std::pair<LastRecord, LastRecord>> keys;
     const auto last_of = [&](const LogRecord& record) {
         return LastRecord{
             .digest = record.is_tombstone && comparison.is_whole_log ? 0 : record.digest | 1U,
-            .is_expired = record.timestamp >= 0 && record.timestamp < comparison.expired_before};
+            .timestamp = record.timestamp};
     };
     TRY(bool is_complete, budget.scan(source, comparison.source_from, [&](const LogRecord& record) {
         keys[record.key].first = last_of(record);
@@ -62,10 +62,12 @@ Result<KeyVerdict> compare_keys(const PartitionLog& source, const PartitionLog& 
     }
     const bool is_equal = std::ranges::all_of(keys, [&](const auto& entry) {
         const auto& [original, copy] = entry.second;
+        const bool is_expired =
+            original.timestamp >= 0 && original.timestamp < comparison.expired_before;
         return original.digest == copy.digest ||
-               (comparison.is_whole_log && copy.digest == 0 && original.is_expired) ||
+               (comparison.is_whole_log && copy.digest == 0 && is_expired) ||
                (original.digest == 0 &&
-                (copy.is_expired || !comparison.is_whole_log || comparison.allows_extra_keys));
+                (!comparison.is_whole_log || copy.timestamp < comparison.extra_keys_before));
     });
     return is_equal ? KeyVerdict::equal : KeyVerdict::different;
 }

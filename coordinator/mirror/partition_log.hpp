@@ -45,10 +45,11 @@ struct KeyComparison {
     // A consumer that has read a key's value needs its tombstone. For a reader of the whole log, a
     // missing key is as good.
     bool is_whole_log = true;
-    // Retention may already have deleted a record with an earlier timestamp from either log.
+    // Retention may already have deleted a record with an earlier timestamp from the target.
     std::int64_t expired_before = INT64_MIN;
-    // The source's size limit may have deleted a key that the target still has.
-    bool allows_extra_keys = false;
+    // The source's retention may have deleted a key that the target still has, if its timestamp is
+    // earlier than this.
+    std::int64_t extra_keys_before = INT64_MIN;
 };
 enum class KeyVerdict : std::uint8_t { equal, different, too_large };
 

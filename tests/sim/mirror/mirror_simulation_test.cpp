@@ -63,6 +63,14 @@ TEST(MirrorSimulation, ACutoverThatSucceedsKeepsItsPromise) {
     EXPECT_GT(moved, count / 5) << "refusing every time would keep the promise too";
 }
 
+TEST(MirrorSimulation, DoesNotTakeARevivedKeyForAnExpiredOne) {
+    constexpr std::uint64_t kSeed = 357;
+    sim::Random random(~kSeed);
+    Move move(kSeed, MoveFaults::pick(random));
+    move.work(kWork);
+    EXPECT_EQ(finish_move(move, {}, kMebi).broken, "");
+}
+
 TEST(MirrorSimulation, MostMovesWithoutFaultsAreCutOver) {
     std::uint64_t moved = 0;
     const auto count = histories(30);
