@@ -1,5 +1,7 @@
 #include "coordinator/mirror/copy_settings.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <array>
 
@@ -169,7 +171,7 @@ std::vector<std::string> missing_settings(const CopyFacts& facts, const TopicSet
             wanted = std::to_string(limit);
         }
         if (differs && !present.empty() && key != kTimestampType) {
-            missing.push_back(key + "=" + wanted);
+            missing.push_back(fmt::format("{}={}", key, wanted));
         }
     }
     return missing;

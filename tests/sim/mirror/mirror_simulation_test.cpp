@@ -1,4 +1,5 @@
 // Seeded moves, judged only by the promise of a cutover.
+#include <fmt/format.h>
 #include <gmock/gmock.h>
 
 #include <cstdlib>
@@ -206,7 +207,7 @@ std::string said_by(const Result<SwitchOutcome>& outcome) {
     const bool is_refused = !outcome->refusals.empty();
     std::string text = is_refused ? "no\n" : "yes\n";
     for (const auto& [code, message] : is_refused ? outcome->refusals : outcome->warnings) {
-        text += code + ": " + message + "\n";
+        text += fmt::format("{}: {}\n", code, message);
     }
     return text;
 }
