@@ -6,8 +6,6 @@
 #include <array>
 #include <boost/container_hash/hash.hpp>
 
-#include "common/net/address.hpp"
-
 namespace ballast::mirror {
 namespace {
 
@@ -109,7 +107,6 @@ auto MirrorCluster::ask_any_broker(std::string_view what, Attempt attempt) {
 Result<void> MirrorCluster::read_topics(const kafka::TopicSelection& topics) {
     TRY(auto metadata, retry("read the topics", [&] { return link_->metadata(topics); }));
     id_ = metadata.cluster_id;
-    is_local_ = std::ranges::all_of(metadata.brokers, is_loopback, &kafka::Broker::host);
     brokers_.clear();
     std::ranges::transform(metadata.brokers, std::back_inserter(brokers_), &kafka::Broker::id);
     std::erase_if(topics_, [&](const auto& /*known*/) { return topics.all; });

@@ -36,8 +36,6 @@ class MirrorCluster {
     // The other calls know only the topics that were read here.
     Result<void> read_topics(const kafka::TopicSelection& topics);
     const std::map<std::string, kafka::Topic>& topics() const { return topics_; }
-    // Whether all brokers have loopback addresses, and so share one host.
-    bool is_local() const { return is_local_; }
     // Returns null for a topic that does not exist, or that the login may not see.
     const kafka::Topic* find(const std::string& name) const;
     const std::string& id() const { return id_; }
@@ -84,7 +82,6 @@ class MirrorCluster {
     Patience patience_;
     std::string id_;
     std::vector<std::int32_t> brokers_;
-    bool is_local_ = false;
     std::map<std::string, kafka::Topic> topics_;
     std::map<PartitionName, Page> prefetched_;
     PartitionName last_partition_;

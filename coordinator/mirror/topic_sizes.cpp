@@ -85,18 +85,12 @@ Result<std::map<std::string, TopicSize>> read_topic_sizes(MirrorCluster& source,
 
 std::optional<std::int64_t> read_free_bytes(MirrorCluster& target) {
     std::optional<std::int64_t> bytes;
-    // Directories on one volume report the same figures. The brokers of a local cluster are asked
-    // at different moments, so there only the volume's size is the same.
-    std::set<std::pair<std::int64_t, std::int64_t>> volumes;
-    const bool is_local = target.is_local();
     for (const auto& broker : target.log_dirs({})) {
-        if (!is_local) {
-            volumes.clear();
-        }
+        // Directories on one volume report the same figures.
+        std::set<std::pair<std::int64_t, std::int64_t>> volumes;
         for (const auto& directory : broker.directories) {
             if (directory.usable_bytes >= 0 &&
-                volumes.emplace(directory.total_bytes, is_local ? 0 : directory.usable_bytes)
-                    .second) {
+                volumes.emplace(directory.total_bytes, directory.usable_bytes).second) {
                 bytes = bytes.value_or(0) + directory.usable_bytes;
             }
         }

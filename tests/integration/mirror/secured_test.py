@@ -5,7 +5,6 @@ with ACLs. The first is cut over. The second loses records, and then its source.
 import json
 import os
 import pathlib
-import shutil
 import signal
 import subprocess
 import threading
@@ -201,8 +200,6 @@ class Secured(Mirroring):
             "throttled.replicas=* is left out",
             "with all replicas, and ",
         ]
-        free = json.loads(self.mirror("create", "old", *choice, "--dry-run", "-o", "json"))["free_bytes"]
-        self.assertAlmostEqual(free / shutil.disk_usage(self.folder).free, 1, delta=0.3)
         self.mirror("create", "old", *choice, says=left_out)
         self.assertIn("1800000000", self.ballast("topic", "describe", TOPICS[0], "-o", "json"))
         self.ballast("mirror", "status", "old", code=1, says=["never run"])
