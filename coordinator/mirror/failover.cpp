@@ -1,5 +1,4 @@
-#include <fmt/format.h>
-
+#include "coordinator/mirror/loss_checks.hpp"
 #include "coordinator/mirror/switchover.hpp"
 
 namespace ballast::mirror {
@@ -34,7 +33,7 @@ Result<SwitchOutcome> Switchover::fail_over() {
         for (const auto& [id, partitions] : topics) {
             const auto* const copy = copy_of(state_, target_, id);
             for (const auto& [number, position] : copy == nullptr ? Positions() : partitions) {
-                const auto subject = fmt::format("{} in {}-{}", name, copy->name, number);
+                const auto subject = group_in(name, {copy->name, number});
                 if (const auto start = starts.find({copy->name, number});
                     start != starts.end() && position.target < start->second) {
                     expired.push_back(subject);

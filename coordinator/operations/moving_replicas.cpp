@@ -186,16 +186,18 @@ bool remove_old_replicas(const Moves& moves, const MoveSurvey& survey, const Ope
             continue;
         }
         auto kept = moving.abandoned && !survey.takers(i).empty() ? move.to : survey.target(move);
-        const bool is_in_sync = survey.out_of_sync(i, kept).empty();
-        const bool small = is_in_sync && is_small(moves, moving, i);
-        moving.removes_small = moving.removes_small || small;
-        if (is_in_sync && (!small || small_left > 0)) {
-            small_left -= small ? 1 : 0;
-            due.push_back({.topic = move.topic,
-                           .partition = move.partition,
-                           .from = {},
-                           .to = std::move(kept)});
+        if (!survey.out_of_sync(i, kept).empty()) {
+            continue;
         }
+        if (is_small(moves, moving, i)) {
+            moving.removes_small = true;
+            if (small_left == 0) {
+                continue;
+            }
+            --small_left;
+        }
+        due.push_back(
+            {.topic = move.topic, .partition = move.partition, .from = {}, .to = std::move(kept)});
     }
     const bool is_any_due = !due.empty();
     submit(std::move(due), now.view, step);

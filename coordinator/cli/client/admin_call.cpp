@@ -22,25 +22,24 @@ struct RoutedCall {
 };
 
 Result<RoutedCall> route_call(const AdminCall& call) {
-    const auto& table =
-        call.path.starts_with("/v1/mirrors") || call.path.starts_with("/v1/plan/mirrors")
-            ? mirror::mirror_routes()
-            : admin_routes();
+    std::vector<const AdminRoute*> rows;
     std::vector<http::Route> routes;
-    routes.reserve(table.size());
-    for (const auto& route : table) {
-        routes.push_back(route.api.route);
+    for (const auto* const table : {&admin_routes(), &mirror::mirror_routes()}) {
+        for (const auto& route : *table) {
+            rows.push_back(&route);
+            routes.push_back(route.api.route);
+        }
     }
     const http::Router router(std::move(routes));
     auto match = router.match(call.method, call.path, http::Role::operator_);
     if (!match) {
         return std::unexpected(http::to_error(match.error()));
     }
-    const auto route = std::ranges::find_if(table, [&](const AdminRoute& one) {
-        return one.api.route.method == call.method &&
-               one.api.route.pattern == match->route->pattern;
+    const auto route = std::ranges::find_if(rows, [&](const AdminRoute* one) {
+        return one->api.route.method == call.method &&
+               one->api.route.pattern == match->route->pattern;
     });
-    return RoutedCall{.route = &*route,
+    return RoutedCall{.route = *route,
                       .request = {.method = call.method,
                                   .path = call.path,
                                   .query = call.query,

@@ -40,7 +40,7 @@ struct WaitInput {
     std::function<bool()> broken_off;
     std::function<void()> on_born;  // once, when a majority of the ZooKeeper servers serves
     std::size_t places = 0;         // So many brokers may be starting at once.
-    // Starts a queued node. An error ends the wait as if it was broken off.
+    // Starts a queued node. An error ends the wait as an interrupt does.
     std::function<Result<ProcessIdentity>(const std::string&)> start = {};
 };
 
