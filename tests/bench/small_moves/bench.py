@@ -63,7 +63,8 @@ def main():
         shown[goal] = report.figures({name: [run[key] for run in done] for name, done in runs.items()})
         report.print_table(goal, shown[goal])
         values[goal] = shown[goal]["ballast"]["median"] / shown[goal]["tool"]["median"]
-    values["hurt"] = sum(run["felt"][key] for run in runs["ballast"] for key in ("failed", "lost", "duplicated"))
+    harms = ("failed", "lost", "duplicated")
+    values["hurt"] = sum(run["felt"][key] for run in runs["ballast"] for key in harms)
     goals = json.loads((pathlib.Path(__file__).parent / "goals.json").read_text())
     report.write("small_moves", shown, goals, values, report.judge(goals, values))
 
