@@ -106,6 +106,8 @@ awaitable<Result<void>> ClientReader::read_logins(ClientCounts& counts) {
     if (counts.at >= next_login_search_) {
         CO_TRY(login_beans_,
                co_await find("kafka.server:type=socket-server-metrics,networkProcessor=*,*"));
+        // The beans for each client software and cipher have more tags, and lack the counter.
+        std::erase_if(login_beans_, [](const auto& bean) { return bean.properties.size() != 3; });
         next_login_search_ = counts.at + 2min;
     }
     CO_TRY(const auto values, co_await read_numbers(login_beans_, "failed-authentication-total"));

@@ -53,6 +53,8 @@ calm_operations() {
   check "and its finalization" ballast upgrade finalize --wait
   check "the applications still work" java_clients_work
   kill "$watch"
+  check "the readings leave no warning in the broker's log" fails eval \
+    "ballast logs kafka-0 --since 1h --level WARN | grep 'Error getting JMX attribute'"
   cut -d' ' -f1,2 "$work/findings" | sort | uniq -c
   check "there was no new warning" fails grep -E '^(warning|critical)' "$work/findings"
   check "only the denied client was reported" fails eval \

@@ -132,7 +132,7 @@ TEST_F(SettingsTrial, IsTakenBackEvenIfTheBrokerNeverReturns) {
     restart_coordinator();
     ASSERT_TRUE(run());
     EXPECT_EQ(last().code, "NODE_FAILED");
-    EXPECT_THAT(last().message, HasSubstr("no other broker got them"));
+    EXPECT_THAT(last().message, HasSubstr("no other broker got them; kafka-1 is still down"));
     EXPECT_THAT(other.settings, IsEmpty());
 }
 
