@@ -213,6 +213,10 @@ RunnerParts Coordinator::runner_parts() {
                 std::ranges::move(maintenance_notices(operations_.book(), clock_.wall()),
                                   std::back_inserter(notices));
                 set_notices(NoticesOf::drains, std::move(notices));
+            },
+        .follow =
+            [this](std::vector<std::string> topics) {
+                return keeper_.follow(std::move(topics), kCatchUp);
             }};
 }
 

@@ -1,14 +1,8 @@
 #include "coordinator/agents/controller_links.hpp"
 
-#include <boost/asio/as_tuple.hpp>
-#include <boost/asio/co_spawn.hpp>
-#include <boost/asio/deferred.hpp>
-#include <boost/asio/experimental/parallel_group.hpp>
-#include <boost/asio/this_coro.hpp>
-#include <boost/asio/use_awaitable.hpp>
-
 #include "common/kafka/describe_quorum.hpp"
 #include "coordinator/agents/broker_channel.hpp"
+#include "coordinator/agents/concurrent_calls.hpp"
 
 namespace ballast::coordinator {
 
@@ -28,17 +22,12 @@ net::awaitable<void> probe_link(agent_api::Agent* broker, std::chrono::milliseco
 
 net::awaitable<void> probe_controller_links(std::map<std::int32_t, agent_api::Agent*> brokers,
                                             std::chrono::milliseconds limit) {
-    const auto executor = co_await net::this_coro::executor;
-    std::vector<decltype(net::co_spawn(executor, probe_link(nullptr, limit), net::deferred))>
-        probes;
+    std::vector<net::awaitable<void>> probes;
     probes.reserve(brokers.size());
     for (const auto& [id, broker] : brokers) {
-        probes.push_back(net::co_spawn(executor, probe_link(broker, limit), net::deferred));
+        probes.push_back(probe_link(broker, limit));
     }
-    if (!probes.empty()) {
-        co_await net::experimental::make_parallel_group(std::move(probes))
-            .async_wait(net::experimental::wait_for_all(), net::as_tuple(net::use_awaitable));
-    }
+    co_await run_concurrently(std::move(probes));
 }
 
 }  // namespace ballast::coordinator

@@ -411,11 +411,7 @@ net::awaitable<Result<void>> MetadataReader::list_reassignments(std::int32_t con
                                    kafka::error_name(ongoing->error)),
                        kafka::error_name(ongoing->error));
     }
-    for (const auto& move : ongoing->partitions) {
-        auto& known = into[{move.topic, move.partition}];
-        std::ranges::copy(move.adding, std::back_inserter(known.adding));
-        std::ranges::copy(move.removing, std::back_inserter(known.removing));
-    }
+    add_reassignments(ongoing->partitions, into);
     co_return Result<void>{};
 }
 

@@ -73,4 +73,13 @@ Result<void> TableFiller::add_partition(const kafka::Partition& partition) {
     return builder_.add_partition(partition_);
 }
 
+void add_reassignments(const std::vector<kafka::OngoingReassignment>& listed,
+                       TableFiller::Moves& into) {
+    for (const auto& move : listed) {
+        auto& known = into[{move.topic, move.partition}];
+        std::ranges::copy(move.adding, std::back_inserter(known.adding));
+        std::ranges::copy(move.removing, std::back_inserter(known.removing));
+    }
+}
+
 }  // namespace ballast::coordinator

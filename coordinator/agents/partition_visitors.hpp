@@ -58,4 +58,7 @@ class TableFiller final : public kafka::TopicVisitor {
     void note_unlisted(std::int16_t error);
 };
 
+void add_reassignments(const std::vector<kafka::OngoingReassignment>& listed,
+                       TableFiller::Moves& into);
+
 }  // namespace ballast::coordinator

@@ -15,6 +15,8 @@
 #include <utility>
 
 #include "coordinator/agents/agent_polls.hpp"
+#include "coordinator/agents/read_schedule.hpp"
+#include "coordinator/agents/topic_reader.hpp"
 #include "coordinator/model/catch_up.hpp"
 #include "coordinator/model/disk_growth.hpp"
 
@@ -32,11 +34,19 @@ std::vector<WatchedNode> in_order(std::vector<WatchedNode> nodes) {
 
 constexpr const char* kNotPolled = "it has not been polled yet";
 
-}  // namespace
-
-milliseconds snapshot_period(milliseconds cost, milliseconds least) {
-    return std::max(least, cost * 10);
+void cancel_all(const std::set<net::steady_timer*>& timers) {
+    for (auto* timer : timers) {
+        timer->cancel();
+    }
 }
+
+// A change of any of these can have changed Kafka's metadata.
+auto condition_of(const NodeView& node) {
+    return std::tuple(node.state, node.incarnation, node.silence.empty(), node.offline_log_dirs,
+                      node.conditions.size());
+}
+
+}  // namespace
 
 // Shared with the coroutines that poll, each of which has a place of its own in the view.
 struct ViewKeeper::State {
@@ -45,7 +55,9 @@ struct ViewKeeper::State {
         : executor(std::move(loop)),
           clock(time),
           times(limits),
-          metadata(time, {}, limits.metadata) {
+          metadata(time, {}, limits.metadata),
+          schedule(limits.period),
+          next_read(executor) {
         view.cluster = std::move(cluster);
         view.fresh = view.metadata_fresh = times.fresh;
         take_nodes(std::move(watched));
@@ -60,6 +72,11 @@ struct ViewKeeper::State {
     std::optional<std::vector<WatchedNode>> next_nodes;
     std::set<std::string> polled;  // "kafka-0", and "zookeeper-1 server"
     MetadataReader metadata;
+    ReadSchedule schedule;
+    net::steady_timer next_read;  // It is cancelled when the schedule changes.
+    std::vector<std::string> followed;
+    std::optional<TopicReader> topic_reader;  // It ends with each snapshot.
+    SteadyTime topics_failed;
     ClusterView view;
     std::map<std::string, DiskGrowth> disks;
     std::deque<net::cancellation_signal> stops;
@@ -67,6 +84,22 @@ struct ViewKeeper::State {
     SteadyTime wanted{};                   // facts that were asked for before are asked for anew
     std::set<net::steady_timer*> pauses;   // of those who ask each period
     std::set<net::steady_timer*> waiters;  // for facts
+
+    // Many who ask within a moment do not make the agents be asked more often than that.
+    void want_reports(SteadyTime question) {
+        if (question - wanted > times.period / 10) {
+            wanted = question;
+            cancel_all(pauses);
+        }
+    }
+
+    // A decision must not rely on the older metadata that is good enough at rest.
+    void follow_schedule() {
+        view.is_at_rest = schedule.is_at_rest();
+        // What is taken seldom is older before the next comes, and as good.
+        view.metadata_fresh = std::max(times.fresh, schedule.period() * 2);
+        next_read.cancel();
+    }
 
     bool learnt_since(SteadyTime question) const {
         const auto known = [question](const auto& one) {
@@ -140,6 +173,10 @@ struct ViewKeeper::State {
         if (auto* const place = node_named(name); place != nullptr && named[name] == asked) {
             node.sync = place->sync;  // A snapshot may have changed these two meanwhile.
             node.caught_up = place->caught_up;
+            if (condition_of(node) != condition_of(*place)) {
+                schedule.note_change(clock.steady());
+                next_read.cancel();
+            }
             *place = std::move(node);
         }
         co_return times.period;
@@ -158,28 +195,40 @@ struct ViewKeeper::State {
         co_return times.period;
     }
 
-    net::awaitable<std::optional<milliseconds>> take_snapshot() {
+    net::awaitable<void> take_snapshot() {
+        const auto began = clock.steady();
+        topic_reader.reset();
         co_await metadata.take(view.nodes, view.kafka);
-        if (!view.kafka.taken) {
-            co_return times.period / 10;  // the first one comes as soon as an agent was heard
-        }
-        if (view.kafka.failure.empty()) {
+        if (view.kafka.taken && view.kafka.failure.empty()) {
             note_catch_up(view.nodes, view.kafka.partitions, clock.steady());
         }
-        const auto period = snapshot_period(metadata.cost(), times.period);
-        // What is taken seldom is older before the next comes, and as good.
-        view.metadata_fresh = std::max(times.fresh, period * 2);
-        co_return period;
+        schedule.note_snapshot(view, metadata.cost(), began, clock.steady());
+        follow_schedule();
+    }
+
+    net::awaitable<void> read_followed() {
+        const auto began = clock.steady();
+        const auto* const source = node_named(view.kafka.from);
+        bool is_read = false;
+        // A broker that has failed once is left alone until the next snapshot.
+        if (source != nullptr && view.kafka.failure.empty() && view.kafka.reassignments_known &&
+            topics_failed < view.kafka.taken) {
+            if (!topic_reader) {
+                topic_reader.emplace(*named[source->name]->agent, source->id, times.metadata.call);
+            }
+            const auto topics = co_await topic_reader->read(followed, view.agentless != nullptr);
+            is_read = topics && view.kafka.partitions.update(*topics);
+        }
+        if (is_read) {
+            view.kafka.followed = began;
+        } else {
+            topics_failed = clock.steady();
+        }
+        schedule.note_topics(began, clock.steady());
     }
 };
 
 namespace {
-
-void cancel_all(const std::set<net::steady_timer*>& timers) {
-    for (auto* timer : timers) {
-        timer->cancel();
-    }
-}
 
 // A timer's place in a list of those that others may cancel.
 class Listed {
@@ -209,14 +258,12 @@ net::awaitable<void> repeat(std::shared_ptr<State> state, Work work) {
         const auto period = *next;
         const auto passed = std::chrono::duration_cast<milliseconds>(state->clock.steady() - began);
         cancel_all(state->waiters);
-        // Somebody who is slower than the period is not asked without a pause. What costs much is
-        // never asked for before its turn.
-        const bool cheap = period <= state->times.period;
-        const bool soon = cheap && began < state->wanted;
+        // Somebody who is slower than the period is not asked without a pause.
+        const bool soon = began < state->wanted;
         net::steady_timer timer(state->executor,
                                 soon ? period / 10 : std::max(period - passed, period / 10));
         std::optional<Listed> listed;
-        if (cheap && !soon) {
+        if (!soon) {
             listed.emplace(state->pauses, timer);
         }
         co_await timer.async_wait(net::as_tuple(net::use_awaitable));
@@ -226,9 +273,9 @@ net::awaitable<void> repeat(std::shared_ptr<State> state, Work work) {
     }
 }
 
-template <class State, class Work>
-void spawn(const std::shared_ptr<State>& state, Work work) {
-    net::co_spawn(state->executor, repeat(state, std::move(work)),
+template <class State>
+void spawn(const std::shared_ptr<State>& state, net::awaitable<void> work) {
+    net::co_spawn(state->executor, std::move(work),
                   net::bind_cancellation_slot(state->stops.emplace_back().slot(),
                                               [state](const std::exception_ptr& failure) {
                                                   // A cancelled one ends with an exception.
@@ -242,12 +289,48 @@ template <class State>
 void poll_new_nodes(const std::shared_ptr<State>& state) {
     for (const auto& node : state->view.nodes) {
         if (state->polled.insert(node.name).second) {
-            spawn(state, [name = node.name](State& keeper) { return keeper.ask_node(name); });
+            spawn(state, repeat(state, [name = node.name](State& keeper) {
+                      return keeper.ask_node(name);
+                  }));
         }
         if (node.role == Role::zookeeper && state->polled.insert(node.name + " server").second) {
-            spawn(state, [name = node.name, id = node.id](State& keeper) {
-                return keeper.ask_zookeeper(name, id);
-            });
+            spawn(state, repeat(state, [name = node.name, id = node.id](State& keeper) {
+                      return keeper.ask_zookeeper(name, id);
+                  }));
+        }
+    }
+}
+
+template <class State>
+net::awaitable<void> read_metadata(std::shared_ptr<State> state) {
+    while (!state->stopped) {
+        const auto next = state->schedule.next();
+        if (const auto pause = next.at - state->clock.steady(); pause.count() > 0) {
+            state->next_read.expires_after(pause);
+            const auto [cancelled] =
+                co_await state->next_read.async_wait(net::as_tuple(net::use_awaitable));
+            if (cancelled || state->stopped) {
+                continue;
+            }
+        }
+        if (next.is_snapshot && state->next_nodes) {
+            state->take_nodes(*std::exchange(state->next_nodes, std::nullopt));
+            poll_new_nodes(state);
+        }
+        co_await (next.is_snapshot ? state->take_snapshot() : state->read_followed());
+        cancel_all(state->waiters);
+    }
+}
+
+// It ends when `is_known` holds, and after `limit` at the latest.
+template <class State, class Condition>
+net::awaitable<void> wait_for_facts(State& state, milliseconds limit, Condition is_known) {
+    net::steady_timer timer(state.executor, limit);
+    const Listed listed(state.waiters, timer);
+    while (!state.stopped && !is_known()) {
+        const auto [code] = co_await timer.async_wait(net::as_tuple(net::use_awaitable));
+        if (!code) {
+            co_return;
         }
     }
 }
@@ -270,34 +353,44 @@ ViewKeeper::~ViewKeeper() {
 void ViewKeeper::set_nodes(std::vector<WatchedNode> nodes) {
     state_->next_nodes = std::move(nodes);
     cancel_all(state_->pauses);
+    state_->schedule.want_snapshot(state_->clock.steady());
+    state_->next_read.cancel();
 }
 
 void ViewKeeper::start() {
     poll_new_nodes(state_);
-    spawn(state_, [shared = state_](State& state) {
-        if (state.next_nodes) {
-            state.take_nodes(*std::exchange(state.next_nodes, std::nullopt));
-            poll_new_nodes(shared);
-        }
-        return state.take_snapshot();
-    });
+    spawn(state_, read_metadata(state_));
 }
 
 net::awaitable<void> ViewKeeper::catch_up(milliseconds limit) {
     const auto state = state_;
     const auto question = state->clock.steady();
-    // Many who ask within a moment do not make the agents be asked more often than that.
-    if (question - state->wanted > state->times.period / 10) {
-        state->wanted = question;
-        cancel_all(state->pauses);
+    state->want_reports(question);
+    state->schedule.want_snapshot(question);
+    state->follow_schedule();
+    co_await wait_for_facts(*state, limit, [&] { return state->learnt_since(question); });
+}
+
+net::awaitable<void> ViewKeeper::follow(std::vector<std::string> topics, milliseconds limit) {
+    const auto state = state_;
+    const auto question = state->clock.steady();
+    state->want_reports(question);  // They have the canaries' latency.
+    if (topics.empty()) {
+        state->schedule.note_change(question);
+        state->follow_schedule();
+        co_return;
     }
-    net::steady_timer timer(state->executor, limit);
-    const Listed listed(state->waiters, timer);
-    while (!state->stopped && !state->learnt_since(question)) {
-        const auto [code] = co_await timer.async_wait(net::as_tuple(net::use_awaitable));
-        if (!code) {
-            co_return;
-        }
+    state->followed = std::move(topics);
+    state->schedule.want_topics(question);
+    state->follow_schedule();
+    const auto& kafka = state->view.kafka;
+    const auto is_read = [&] { return std::max(kafka.taken, kafka.followed) >= question; };
+    const auto has_failed = [&] {
+        return state->topics_failed >= question || !kafka.failure.empty();
+    };
+    co_await wait_for_facts(*state, limit, [&] { return is_read() || has_failed(); });
+    if (!state->stopped && !is_read() && has_failed()) {
+        co_await catch_up(limit);
     }
 }
 

@@ -34,10 +34,6 @@ struct PollTimes {
     MetadataReader::Limits metadata;
 };
 
-// From one snapshot to the next: so that what it costs is at most a tenth of the time. Pure.
-std::chrono::milliseconds snapshot_period(std::chrono::milliseconds cost,
-                                          std::chrono::milliseconds least);
-
 // Event loop only. Destroying it ends what is under way.
 class ViewKeeper {
   public:
@@ -53,6 +49,10 @@ class ViewKeeper {
     // asked cheaply is asked before its turn. At most `limit`: a large cluster's metadata may be
     // older then, as its age says.
     boost::asio::awaitable<void> catch_up(std::chrono::milliseconds limit);
+    // Until these topics were read after this call. Other facts are as old as their period allows,
+    // so this is not enough for a stop. If they cannot be read by themselves, it catches up.
+    boost::asio::awaitable<void> follow(std::vector<std::string> topics,
+                                        std::chrono::milliseconds limit);
     // What is known now. It changes while others run: a decision takes one view and awaits nothing.
     const ClusterView& view();
     // In place of those before.

@@ -50,13 +50,19 @@ Response answer_over_view(ApiParts& parts, OfView answer, const Request& request
     return view ? answer(*view, now_of(parts), request) : no_view();
 }
 
+// The metadata of a cluster at rest can be some seconds old.
+bool is_at_rest(const ApiParts& parts) {
+    const auto view = parts.view();
+    return view && view->is_at_rest;
+}
+
 net::awaitable<Response> catch_up_and_answer(ApiParts& parts, OfView answer, Request request) {
     co_await parts.catch_up();
     co_return answer_over_view(parts, answer, request);
 }
 
 net::awaitable<Response> get_health(ApiParts& parts, Request request) {
-    if (flag(request, "catch_up")) {
+    if (flag(request, "catch_up") || is_at_rest(parts)) {
         co_await parts.catch_up();
     }
     const auto view = parts.view();
@@ -72,7 +78,8 @@ net::awaitable<Response> get_health(ApiParts& parts, Request request) {
 
 http::Handler over_view(ApiParts& parts, OfView answer) {
     return [&parts, answer](const Request& request) {
-        return answer_now(answer_over_view(parts, answer, request));
+        return is_at_rest(parts) ? catch_up_and_answer(parts, answer, request)
+                                 : answer_now(answer_over_view(parts, answer, request));
     };
 }
 

@@ -158,6 +158,8 @@ struct KafkaView {
     bool reassignments_known = false;
     std::string why_reassignments_unknown = {};
     QuorumView quorum = {};  // empty where there is ZooKeeper
+    // The topics that a move follows were read again then. All others are as old as `taken`.
+    std::optional<SteadyTime> followed = {};
 };
 
 // What one ZooKeeper server says of itself (`srvr` and `mntr`).
@@ -236,6 +238,7 @@ struct ClusterView {
     Strays strays = {};  // Read its nodes with running_strays().
     CoordinatorState own = {};
     std::shared_ptr<const Agentless> agentless = {};  // null if the nodes have agents
+    bool is_at_rest = false;  // Nothing has changed lately, so the metadata is read less often.
 };
 
 }  // namespace ballast::coordinator

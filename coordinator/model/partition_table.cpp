@@ -71,6 +71,51 @@ void PartitionTable::rotate(std::size_t place, std::size_t position) {
     }
 }
 
+bool PartitionTable::update(const PartitionTable& later) {
+    std::unordered_map<std::string_view, const TopicEntry*> read;
+    for (const auto& topic : later.topics_) {
+        read.emplace(topic.name, &topic);
+    }
+    std::unordered_map<std::uint32_t, const TopicEntry*> sources;  // by the place in topics_
+    for (std::uint32_t i = 0; i < topics_.size(); ++i) {
+        if (const auto found = read.find(topics_[i].name);
+            found != read.end() && found->second->count == topics_[i].count) {
+            sources.emplace(i, found->second);
+        }
+    }
+    if (sources.size() != later.topics_.size() ||
+        !std::ranges::includes(brokers_, later.brokers_)) {
+        return false;
+    }
+    std::erase_if(reassigned_, [&](const Reassigned& one) {
+        return sources.contains(entries_[one.place].topic);
+    });
+    for (const auto& [topic, source] : sources) {
+        for (std::uint32_t i = 0; i < source->count; ++i) {
+            const auto place = topics_[topic].first + i;
+            const auto partition = later.at(source->first + i);
+            auto& entry = entries_[place];
+            // The old list's room stays unused until the next snapshot replaces the table.
+            if (partition.replicas.size() > entry.count) {
+                entry.replicas = static_cast<std::uint32_t>(replicas_.size());
+                replicas_.resize(replicas_.size() + partition.replicas.size());
+            }
+            std::ranges::transform(partition.replicas, replicas_.begin() + entry.replicas,
+                                   [&](BrokerIndex broker) {
+                                       return find_broker(later.brokers_[broker]).value_or(0);
+                                   });
+            entry.isr = partition.isr;
+            entry.leader = static_cast<std::int8_t>(partition.leader);
+            entry.count = static_cast<std::uint8_t>(partition.replicas.size());
+            if ((partition.adding | partition.removing) != 0) {
+                reassigned_.push_back({place, partition.adding, partition.removing});
+            }
+        }
+    }
+    std::ranges::sort(reassigned_, {}, &Reassigned::place);
+    return true;
+}
+
 std::string PartitionTable::name(std::size_t place) const {
     const Entry& entry = entries_[place];
     return fmt::format("{}-{}", topics_[entry.topic].name, entry.partition);

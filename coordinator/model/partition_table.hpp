@@ -73,6 +73,9 @@ class PartitionTable {
     std::size_t bytes() const;  // of memory, for figures
     // Makes the replica at that position the first. The partition must not be in a reassignment.
     void rotate(std::size_t place, std::size_t position);
+    // Takes over the partitions of a later reading of some topics. It changes nothing and returns
+    // false if that has a broker, a topic or a number of partitions that this table does not have.
+    bool update(const PartitionTable& later);
 
   private:
     friend class PartitionTableBuilder;

@@ -6,5 +6,5 @@ ballast_library(coordinator_operations
     repair_starts.cpp client_check.cpp auto_throttle.cpp
   DEPS ballast_agent_messages ballast_coordinator_plan)
 ballast_library(coordinator_operation_runner IO SOURCES operation_runner.cpp send_order.cpp quorum_orders.cpp
-  aftercare.cpp drain_keeper.cpp move_questions.cpp
+  aftercare.cpp drain_keeper.cpp give_order.cpp move_questions.cpp
   DEPS ballast_coordinator_agents ballast_coordinator_operations)

@@ -140,7 +140,8 @@ Step advance(Operation& operation, Attention& attention, const Situation& situat
     return step;
 }
 
-void note_answer(Attention& attention, const Order& order, const Result<OrderState>& answer) {
+void note_answer(Attention& attention, const Order& order, const Result<OrderState>& answer,
+                 std::chrono::milliseconds took) {
     const bool refused = !answer && answer.error().kind != ErrorKind::unreachable &&
                          answer.error().kind != ErrorKind::timed_out;
     if (order.kind == OrderKind::claim) {
@@ -154,6 +155,9 @@ void note_answer(Attention& attention, const Order& order, const Result<OrderSta
         attention.quorum.is_handed_back = answer && order.kind == OrderKind::hand_back;
     }
     note_move_answer(attention.moving, order, answer, refused);
+    if (order.kind == OrderKind::move && (answer || answer.error().kind == ErrorKind::timed_out)) {
+        attention.moving.request.note_request(order.moves.size(), took);
+    }
     const auto node = attention.nodes.find(order.node);
     if (order.kind == OrderKind::store_settings) {
         attention.stored_settings.is_done = answer.has_value();

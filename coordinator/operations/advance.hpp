@@ -96,6 +96,7 @@ struct MoveAttention {
     std::int64_t rate = 0;  // This is the lowest that one of them shall have.
     std::map<std::int32_t, AutoThrottle> throttles;
     SmallWindow window;
+    RequestSize request;
     SteadyTime small_submitted;
     bool removes_small = false;  // No small move begins before these old replicas are gone.
     SteadyTime adjusted{};
@@ -282,6 +283,8 @@ struct Step {
     std::vector<std::string> traffic_wanted = {};
     // What this step elects, by new leader. The next step waits until they serve it.
     Asked elected = {};
+    // The next step needs only these topics to be read again. Without a value it needs a snapshot.
+    std::optional<std::vector<std::string>> followed = {};
 };
 
 struct Situation {
@@ -297,6 +300,7 @@ Step advance(Operation& operation, Attention& attention, const Situation& situat
 enum class OrderState : std::uint8_t { accepted, done };
 
 // What an agent said to an order of that operation. No answer means that nothing is known.
-void note_answer(Attention& attention, const Order& order, const Result<OrderState>& answer);
+void note_answer(Attention& attention, const Order& order, const Result<OrderState>& answer,
+                 std::chrono::milliseconds took = {});
 
 }  // namespace ballast::coordinator

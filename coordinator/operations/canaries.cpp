@@ -13,9 +13,15 @@ namespace ballast::coordinator {
 namespace {
 
 constexpr std::chrono::seconds kAgain{10};
-constexpr std::chrono::seconds kStart{10};    // canaries hold up nothing for longer
-constexpr std::chrono::seconds kCalm{4};      // between two batches
-constexpr std::chrono::seconds kLearns{120};  // what clients wait without any restart
+constexpr std::chrono::seconds kStart{10};        // canaries hold up nothing for longer
+constexpr std::chrono::seconds kCalm{4};          // between two batches, at most
+constexpr std::chrono::seconds kLearns{120};      // what clients wait without any restart
+constexpr std::chrono::seconds kLearnsFirst{20};  // Before the first stop, no stall is ours.
+
+bool has_begun(const Operation& operation) {
+    return std::ranges::any_of(operation.nodes,
+                               [](const auto& node) { return node.began.has_value(); });
+}
 
 // Serving ones of whose clients nothing is known. A lone broker has no canary.
 std::vector<const NodeView*> brokers_without_canary(const ClusterView& view) {
@@ -43,7 +49,8 @@ void learn_what_is_usual(Operation& operation, Attention& attention, const Situa
         attention.longest_wait = wait;
     }
     attention.longest_wait = std::max(attention.longest_wait, wait);
-    if (now.now - *attention.learns_since < kLearns) {
+    const bool is_first = !has_begun(operation) && operation.work.document.step == 1;
+    if (now.now - *attention.learns_since < (is_first ? kLearnsFirst : kLearns)) {
         return;
     }
     attention.learns_since.reset();
@@ -108,15 +115,16 @@ std::optional<Blocker> clients_object(Operation& operation, Attention& attention
     }
     // A stall that the last election has caused needs this long to show in the canaries.
     const auto shows = std::min<std::chrono::milliseconds>(attention.clients_may_wait * 2, kCalm);
-    if (now.now - attention.elected <= shows || now.now - attention.clients_waited < kCalm) {
+    const auto calm =
+        std::clamp<std::chrono::milliseconds>(attention.longest_wait * 2, shows, kCalm);
+    if (now.now - attention.elected <= shows || now.now - attention.clients_waited < calm) {
         return Blocker{.code = "CLIENTS_REST", .message = "pausing to let clients recover"};
     }
     return std::nullopt;
 }
 
 void tell_blind_spots(Operation& operation, const Situation& now) {
-    const auto begun = [](const auto& node) { return node.began.has_value(); };
-    if (std::ranges::any_of(operation.nodes, begun)) {
+    if (has_begun(operation)) {
         return;
     }
     const auto blind = brokers_without_canary(now.view);

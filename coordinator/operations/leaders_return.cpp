@@ -89,7 +89,8 @@ void elect(const std::vector<std::size_t>& away, Attention& attention, const Sit
         attention.handover.idle_topics.clear();
     }
     const bool is_warm = attention.elections != 1 || now.now - attention.elected >= kWarmUp;
-    if (controller == nullptr || *kafka.taken <= attention.elected || !is_warm) {
+    if (controller == nullptr || std::max(kafka.taken, kafka.followed) <= attention.elected ||
+        !is_warm) {
         return;
     }
     attention.elected = now.now;

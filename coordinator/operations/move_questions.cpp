@@ -10,6 +10,7 @@
 
 #include "common/kafka/list_offsets.hpp"
 #include "coordinator/agents/broker_channel.hpp"
+#include "coordinator/agents/concurrent_calls.hpp"
 #include "coordinator/agents/replica_moves.hpp"
 #include "coordinator/agents/topic_traffic.hpp"
 #include "coordinator/operations/move_limits.hpp"
@@ -30,20 +31,27 @@ bool awaits_leader(const kafka::ListedOffset& offset) {
     return offset.error == kNotLeaderOrFollower || offset.error == kOffsetNotAvailable;
 }
 
+boost::asio::awaitable<void> read_disk(agent_api::Agent& agent,
+                                       const std::vector<kafka::TopicPartitions>& topics,
+                                       std::chrono::milliseconds limit,
+                                       std::map<std::int32_t, DiskUse>& into, std::int32_t broker) {
+    if (auto use = co_await read_disk_use(agent, topics, limit)) {
+        into[broker] = *std::move(use);
+    }
+}
+
 }  // namespace
 
 boost::asio::awaitable<std::map<std::int32_t, DiskUse>> read_disks(BrokerQuestions brokers,
                                                                    Step::Asked asked) {
     std::map<std::int32_t, DiskUse> told;
+    std::vector<boost::asio::awaitable<void>> reads;
     for (const auto& [broker, topics] : asked) {
-        auto* const agent = serving_agent(brokers, broker);
-        if (agent == nullptr) {
-            continue;
-        }
-        if (auto use = co_await read_disk_use(*agent, topics, brokers.limit)) {
-            told[broker] = *std::move(use);
+        if (auto* const agent = serving_agent(brokers, broker)) {
+            reads.push_back(read_disk(*agent, topics, brokers.limit, told, broker));
         }
     }
+    co_await run_concurrently(std::move(reads));
     co_return told;
 }
 

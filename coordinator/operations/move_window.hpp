@@ -11,6 +11,7 @@
 namespace ballast::coordinator {
 
 constexpr std::size_t kTakenAtOnce = 20;  // partitions by a broker
+constexpr std::size_t kSentAtOnce = 40;   // large copies by a leader
 constexpr std::int64_t kSmallPartition = 1 << 20;
 
 // The limit for small partitions doubles while it is used up and clients are calm.
@@ -25,8 +26,10 @@ class SmallWindow {
         constexpr std::chrono::seconds kCalm{1};
         clients_wait_ = clients_wait;
         if (clients_wait) {
-            size_ = now - halved_ >= kCalm ? std::max(size_ / 2, kTakenAtOnce) : size_;
-            halved_ = now - halved_ >= kCalm ? now : halved_;
+            if (now - halved_ >= kCalm) {
+                size_ = std::max(size_ / 2, kTakenAtOnce);
+                halved_ = now;
+            }
         } else if (was_full_ && now - calm_since_ >= kCalm) {
             size_ = std::min(size_ * 2, kLargest);
         } else if (was_full_) {
@@ -42,6 +45,30 @@ class SmallWindow {
     bool clients_wait_ = false;
     SteadyTime calm_since_;
     SteadyTime halved_;
+};
+
+// How many partitions one request may reassign. ZooKeeper's controller handles them one after the
+// other, and nothing else meanwhile, not even a failed broker. So a request should take a second.
+class RequestSize {
+  public:
+    std::size_t most() const { return most_; }
+    // A KRaft controller takes a whole request in one write, so it need not begin with small ones.
+    void begin(bool is_kraft) { most_ = most_ > 0 ? most_ : is_kraft ? kLargest : kTakenAtOnce; }
+    void note_request(std::size_t partitions, std::chrono::milliseconds took) {
+        constexpr std::chrono::milliseconds kGoal{1000};
+        constexpr std::size_t kSmallest = 5;
+        const auto fitting = partitions * kGoal.count() /
+                             static_cast<std::size_t>(std::max<std::int64_t>(took.count(), 1));
+        if (took > kGoal) {
+            most_ = std::max(std::min(fitting, most_), kSmallest);
+        } else {
+            most_ = std::max(most_, std::min({fitting, partitions * 2, kLargest}));
+        }
+    }
+
+  private:
+    static constexpr std::size_t kLargest = 200;
+    std::size_t most_ = 0;
 };
 
 }  // namespace ballast::coordinator

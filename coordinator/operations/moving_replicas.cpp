@@ -16,13 +16,12 @@
 #include "coordinator/operations/move_steps.hpp"
 #include "coordinator/operations/move_survey.hpp"
 #include "coordinator/operations/stalls.hpp"
+#include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/settled.hpp"
 
 namespace ballast::coordinator {
 namespace {
-
-constexpr std::size_t kAskedAtOnce = 200;  // partitions in one request
 
 void count_progress(const Moves& moves, const MoveSurvey& survey, const MoveAttention& moving,
                     MoveProgress& progress) {
@@ -65,7 +64,7 @@ void ask_for_measures(const Moves& moves, const MoveSurvey& survey, Step& step) 
 // The indexes of the moves that are not finished.
 struct OpenMoves {
     std::vector<std::size_t> running;
-    std::vector<std::size_t> ready;
+    std::vector<std::size_t> ready;  // The largest come first, so that none is left to run alone.
     std::vector<std::size_t> blocked;
 };
 
@@ -111,6 +110,8 @@ OpenMoves find_open_moves(const Moves& moves, const MoveSurvey& survey, const Cl
         auto& waiting = is_blocked ? open.blocked : open.ready;
         (is_running ? open.running : waiting).push_back(i);
     }
+    std::ranges::sort(open.ready, {},
+                      [&](std::size_t i) { return std::pair(-(*moves.all)[i].bytes, i); });
     for (const auto id : away) {
         step.waits.push_back(broker_away(id));
     }
@@ -170,7 +171,7 @@ std::size_t small_removals_allowed(const Moves& moves, const MoveSurvey& survey,
             [&](std::size_t i) {
                 return survey.place(i) == MovePlace::moves && is_small(moves, moving, i);
             });
-    return moves.back ? kAskedAtOnce : is_creating ? 0 : moving.window.removals();
+    return moves.back ? moving.request.most() : is_creating ? 0 : moving.window.removals();
 }
 
 // The replicas of one side go once all of the other side are in sync. A cancel that has given up
@@ -182,7 +183,7 @@ bool remove_old_replicas(const Moves& moves, const MoveSurvey& survey, const Ope
     moving.removes_small = false;
     for (const auto i : open.running) {
         const auto& move = (*moves.all)[i];
-        if (survey.place(i) != MovePlace::doubled || due.size() >= kAskedAtOnce) {
+        if (survey.place(i) != MovePlace::doubled || due.size() >= moving.request.most()) {
             continue;
         }
         auto kept = moving.abandoned && !survey.takers(i).empty() ? move.to : survey.target(move);
@@ -228,23 +229,28 @@ void begin_next(const Moves& moves, const MoveSurvey& survey, const OpenMoves& o
                 MoveAttention& moving, const Situation& now, Step& step) {
     std::map<std::int32_t, std::size_t> small_takes;
     std::map<std::int32_t, std::size_t> large_takes;
-    for (const auto i : open.running) {
+    std::map<std::optional<std::int32_t>, std::size_t> large_sends;
+    const auto count = [&](std::size_t i) {
+        const bool small = is_small(moves, moving, i);
         for (const auto id : survey.takers(i)) {
-            ++(is_small(moves, moving, i) ? small_takes : large_takes)[id];
+            ++(small ? small_takes : large_takes)[id];
+            large_sends[survey.leader(i)] += small ? 0 : 1;
         }
-    }
+    };
+    std::ranges::for_each(open.running, count);
     std::vector<PartitionMove> next;
     for (const auto i : open.ready) {
         const auto& takers = survey.takers(i);
         const bool small = is_small(moves, moving, i);
         auto& takes = small ? small_takes : large_takes;
         const auto most = small ? moving.window.size() : kTakenAtOnce;
-        const bool is_full =
-            std::ranges::any_of(takers, [&](auto id) { return takes[id] >= most; });
+        const bool is_full = std::ranges::any_of(takers, [&](auto id) {
+            return takes[id] >= most || (!small && large_sends[survey.leader(i)] >= kSentAtOnce);
+        });
         if (small && is_full) {
             moving.window.note_full();
         }
-        if (next.size() >= kAskedAtOnce || is_full || (small && moving.removes_small)) {
+        if (next.size() >= moving.request.most() || is_full || (small && moving.removes_small)) {
             continue;
         }
         if (!takers.empty() && !moving.throttled.contains(i)) {
@@ -253,9 +259,7 @@ void begin_next(const Moves& moves, const MoveSurvey& survey, const OpenMoves& o
             }
             continue;
         }
-        for (const auto id : takers) {
-            ++takes[id];
-        }
+        count(i);
         moving.small_submitted = small ? now.now : moving.small_submitted;
         const auto& move = (*moves.all)[i];
         next.push_back(
@@ -265,6 +269,39 @@ void begin_next(const Moves& moves, const MoveSurvey& survey, const OpenMoves& o
              .to = moving.replaces_at_once ? survey.target(move) : survey.first_target(i)});
     }
     submit(std::move(next), now.view, step);
+}
+
+// The topics in which the next step may remove a replica, or must see the effect of this one.
+std::vector<std::string> topics_to_follow(const Moves& moves, const MoveSurvey& survey,
+                                          const MoveAttention& moving, const Step& step) {
+    std::set<std::string> topics;
+    for (std::size_t i = 0; i < moves.all->size(); ++i) {
+        const auto& move = (*moves.all)[i];
+        const auto place = survey.place(i);
+        const bool removes_at_once =
+            moves.back || moving.replaces_at_once ||
+            (copies_made(move.from, move.to) == 0 && move.to.size() < move.from.size());
+        if (place == MovePlace::waits
+                ? removes_at_once
+                : place != MovePlace::there && place != MovePlace::elsewhere) {
+            topics.insert(move.topic);
+        }
+    }
+    for (const auto& order : step.orders) {
+        for (const auto& move : order.moves) {
+            topics.insert(move.topic);
+        }
+    }
+    return {topics.begin(), topics.end()};
+}
+
+std::vector<std::string> topics_at(const PartitionTable& table,
+                                   const std::vector<std::size_t>& places) {
+    std::set<std::string> topics;
+    for (const auto place : places) {
+        topics.insert(table.topics()[table.at(place).topic].name);
+    }
+    return {topics.begin(), topics.end()};
 }
 
 // One snapshot is no proof that a cancel is finished: it may be older than the last reassignment
@@ -318,6 +355,7 @@ bool follow_moves(Operation& operation, Attention& attention, const Situation& n
         step.waits = std::move(missing);
         return false;
     }
+    moving.request.begin(has_controllers(now.view));
     const MoveSurvey survey(moves, now.view);
     count_progress(moves, survey, moving, step.moved);
     sum_up_moves(moves, moving, now.now, step);
@@ -337,10 +375,15 @@ bool follow_moves(Operation& operation, Attention& attention, const Situation& n
         if (waits == 0 && !moving.abandoned &&
             return_leaders(survey.led_by_others(), attention, now, step) ==
                 LeadersReturn::under_way) {
+            step.followed = topics_at(now.view.kafka.partitions, survey.led_by_others());
             return false;
         }
-        return (!moves.back || has_settled(moving, now.view.kafka)) &&
-               end_moves(operation, attention, now, step, waits,
+        if (moves.back && !has_settled(moving, now.view.kafka)) {
+            return false;
+        }
+        // Removing the throttles needs no metadata.
+        step.followed.emplace();
+        return end_moves(operation, attention, now, step, waits,
                          survey.count(MovePlace::elsewhere));
     }
     moving.settled.reset();
@@ -356,6 +399,7 @@ bool follow_moves(Operation& operation, Attention& attention, const Situation& n
     if (now.now - attention.progress.last >= kLookForFailures) {
         name_running(moves, open, step);
     }
+    step.followed = topics_to_follow(moves, survey, moving, step);
     return false;
 }
 

@@ -17,6 +17,7 @@
 #include "common/net/blocking.hpp"
 #include "coordinator/operations/aftercare.hpp"
 #include "coordinator/operations/drain_keeper.hpp"
+#include "coordinator/operations/give_order.hpp"
 #include "coordinator/operations/move_limits.hpp"
 #include "coordinator/operations/move_measures.hpp"
 #include "coordinator/operations/move_questions.hpp"
@@ -59,8 +60,9 @@ struct OperationRunner::State {
     OperationBook book;
     Attention attention;
     Step step;
-    ElectedPartitions elected;  // by the last step
-    bool has_waited = false;    // whether this turn has already waited for the brokers' answers
+    std::pair<std::string, OperationState> stepped;  // the operation of that step, and its state
+    ElectedPartitions elected;                       // by the last step
+    bool has_waited = false;  // whether this turn has already waited for the brokers' answers
     Aftercare aftercare{parts, book,
                         [this](Operation changed) { return keep(std::move(changed)); }};
     std::string inventory_of;       // the operation before which one was kept last
@@ -193,10 +195,15 @@ struct OperationRunner::State {
         co_return Result<void>{};
     }
 
-    net::awaitable<void> take_step(std::string id) {
-        co_await parts.catch_up();
+    net::awaitable<void> take_step(std::string id, OperationState state) {
+        // The first step of an operation, and that after a cancel or a pause, reads everything.
+        const auto followed = std::exchange(step.followed, std::nullopt);
+        const bool follows =
+            std::exchange(stepped, {id, state}) == std::pair(id, state) && followed && parts.follow;
+        co_await (follows ? parts.follow(*followed) : parts.catch_up());
         auto* const operation = book.worker();
         if (changing || operation == nullptr || operation->id != id ||
+            (follows && operation->state != state) ||
             !check_may_act(operation->work.kind, parts.view())) {
             co_return;  // it was taken away meanwhile, or may be
         }
@@ -224,15 +231,14 @@ struct OperationRunner::State {
         for (const auto& order : orders) {
             auto* const agent = parts.agent(order.node);
             if (agent != nullptr) {
-                note_answer(attention, order, co_await give(*agent, order, decided));
+                const auto sent = parts.clock.steady();
+                const auto answer = co_await give(*agent, order, decided);
+                const auto took =
+                    std::chrono::ceil<std::chrono::milliseconds>(parts.clock.steady() - sent);
+                note_answer(attention, order, answer, took);
+                has_waited = has_waited || (order.kind == OrderKind::move && took > times.step);
             }
         }
-    }
-
-    std::chrono::milliseconds limit_for(const Order& order) const {
-        const bool is_throttle =
-            order.kind == OrderKind::limit || order.kind == OrderKind::limit_topics;
-        return is_throttle ? times.throttle : times.answer;
     }
 
     BrokerQuestions brokers() const {
@@ -277,30 +283,11 @@ struct OperationRunner::State {
 
     net::awaitable<Result<OrderState>> give(agent_api::Agent& agent, const Order& order,
                                             WallTime decided) {
-        if (order.kind == OrderKind::hand_back) {
-            co_return co_await hand_back(parts.agent, order);
-        }
         if (order.kind == OrderKind::elect) {
             CO_TRY(elected, co_await send_election(agent, order, times.answer));
             co_return OrderState::done;
         }
-        if (order.kind == OrderKind::restart && parts.replace &&
-            (order.dynamic.empty() || !order.document.empty())) {
-            CO_TRY_VOID(co_await check_new_start(agent, order, parts.view(), times.answer));
-            // What is made anew runs by it from its first start on.
-            // NOLINTNEXTLINE(cppcoreguidelines-avoid-capturing-lambda-coroutines): awaited below
-            const auto offer = [&]() -> net::awaitable<void> {
-                if (!order.document.empty()) {
-                    (void)co_await agent_api::offer_document(agent, {}, order.document,
-                                                             times.answer);
-                }
-            };
-            CO_TRY(const bool is_replaced, co_await parts.replace(order.node, offer));
-            if (is_replaced) {
-                co_return OrderState::accepted;
-            }
-        }
-        co_return co_await send_order(agent, order, epoch, decided, limit_for(order));
+        co_return co_await give_order(parts, times, agent, order, epoch, decided);
     }
 
     // What its history has since it was as `known`.
@@ -334,6 +321,7 @@ struct OperationRunner::State {
             co_return;
         }
         const auto id = operation->id;
+        const auto state = operation->state;
         const bool needs_inventory = inventory_of != id && is_untouched(*operation);
         if (epoch == 0) {
             if (const auto charged = co_await take_charge(); !charged) {
@@ -346,7 +334,7 @@ struct OperationRunner::State {
             inventory_of = id;
             co_await parts.keep_inventory(id);
         }
-        co_await take_step(id);
+        co_await take_step(id, state);
         if (!unkept.contains(id)) {
             co_await keep_the_rest();
         }
@@ -380,7 +368,7 @@ struct OperationRunner::State {
             } else if (!changing) {
                 co_await take_turn();
             }
-            // While leaders move, the time of a turn counts towards the pause after it.
+            // While leaders or replicas move, the time of a turn counts towards the pause after it.
             const auto spent = std::chrono::floor<std::chrono::milliseconds>(
                 std::exchange(has_waited, false) ? parts.clock.steady() - began
                                                  : SteadyTime::duration{});

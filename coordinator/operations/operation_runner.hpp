@@ -44,6 +44,8 @@ struct RunnerParts {
     std::function<boost::asio::awaitable<void>(std::string operation)> keep_inventory = {};
     // Stores the IDs of the drained brokers in the view, with what `health` says about drains.
     std::function<void(std::set<std::int32_t>, std::vector<Notice>)> publish_drains = {};
+    // As catch_up, but only for these topics. If it is null, catch_up is used.
+    std::function<boost::asio::awaitable<void>(std::vector<std::string> topics)> follow = {};
 };
 
 struct RunnerTimes {

@@ -1,4 +1,4 @@
-ballast_add_folders(agent planner reassign up view)
+ballast_add_folders(agent planner reassign simulated_moves up view)
 
 # CI does not build the benchmarks, so --full checks that they compile.
 add_test(NAME bench.build COMMAND ${CMAKE_COMMAND} --build ${CMAKE_BINARY_DIR} --target tests/bench/all)

@@ -1,4 +1,5 @@
 """What clients feel of a command: the canary runs beside it, on a cluster that is at rest before."""
+import contextlib
 import json
 import pathlib
 import subprocess
@@ -15,8 +16,8 @@ TOPIC = "canary"
 class Cluster(clusters.Ballast):
     """By this document, with that many partitions of each topic, 3 replicas each."""
 
-    def __init__(self, text, partitions_of, kafka=clusters.KAFKA.name):
-        super().__init__(kafka=kafka)
+    def __init__(self, text, partitions_of, kafka=clusters.KAFKA.name, programs=clusters.BIN):
+        super().__init__(kafka=kafka, programs=programs)
         self.text = text
         self.partitions_of = partitions_of
 
@@ -74,6 +75,16 @@ def cpu_ticks():
 def busy_percent(since):
     idle, every = (now - then for now, then in zip(cpu_ticks(), since))
     return 100 - 100 * idle / every
+
+
+def running_seconds(pid: int, thread_name: str = "") -> float:
+    """The CPU time of the process's present threads whose names begin like this."""
+    total = 0
+    for task in pathlib.Path(f"/proc/{pid}/task").iterdir():
+        with contextlib.suppress(FileNotFoundError, ProcessLookupError):
+            if (task / "comm").read_text().startswith(thread_name):
+                total += int((task / "schedstat").read_text().split()[0])
+    return total / 1e9
 
 
 def wait_for(what: str, seconds: float, condition: Callable[[], bool]) -> None:

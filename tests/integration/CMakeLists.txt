@@ -222,6 +222,10 @@ target_compile_definitions(metrics_test PRIVATE BALLAST_SOURCES="${PROJECT_SOURC
 ballast_integration_run(metrics_test.soak metrics_test TIMEOUT 1500
   ENVIRONMENT GTEST_FILTER=*LeaveNothingBehind BALLAST_SCRAPES=3000)
 
+add_test(NAME large_cluster_test COMMAND ${own_network} ${CMAKE_CURRENT_SOURCE_DIR}/large_cluster_test)
+set_tests_properties(large_cluster_test PROPERTIES LABELS "integration;slow" PROCESSORS 2 TIMEOUT 3000
+  ENVIRONMENT "BALLAST_BIN=${BALLAST_BIN}")
+
 add_test(NAME manual_test COMMAND ${own_network} ${PROJECT_SOURCE_DIR}/tests/manual/run_examples
   ${PROJECT_SOURCE_DIR}/docs/getting-started.md ${PROJECT_SOURCE_DIR}/docs/security.md)
 set_tests_properties(manual_test PROPERTIES LABELS "integration;slow" PROCESSORS 2 TIMEOUT 1200

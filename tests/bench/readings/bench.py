@@ -16,6 +16,7 @@ import time
 
 import clusters
 import report
+from felt import running_seconds
 
 BASELINE = "ab3e404b"
 TOPICS = 300
@@ -30,15 +31,6 @@ while sleep 2; do
   done
 done
 """
-
-
-def running_seconds(pid, thread_name=""):
-    total = 0
-    for task in pathlib.Path(f"/proc/{pid}/task").iterdir():
-        with contextlib.suppress(FileNotFoundError, ProcessLookupError):
-            if (task / "comm").read_text().startswith(thread_name):
-                total += int((task / "schedstat").read_text().split()[0])
-    return total / 1e9
 
 
 def measure(nodes, seconds):

@@ -14,6 +14,7 @@ name: bench
 kafka: {replicas: 3}
 zookeeper: {replicas: 1}
 """
+BASELINE = "a6df61fe"  # This is 0.2.0.
 FULL = "full"
 PARTITIONS = {TOPIC: 12, FULL: 288}
 RECORD = 10_000
@@ -58,15 +59,10 @@ def limits_left(cluster):
                for kind in ("brokers", "topics"))
 
 
-def main():
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--runs", type=int, default=1)
-    parser.add_argument("--before", type=int, default=15, help="seconds without any disturbance, before each move")
-    parser.add_argument("--rate", type=int, default=80, help="records a second")
-    parser.add_argument("--megabytes", type=int, default=2000)
-    options = parser.parse_args()
-    runs = {name: [] for name in LIMITS}
-    cluster = Cluster(DOCUMENT, PARTITIONS)
+def measure_moves(programs, options):
+    """Runs the four moves on a new cluster. The canary is always the current one."""
+    moves = {}
+    cluster = Cluster(DOCUMENT, PARTITIONS, programs=programs)
     try:
         cluster.start()
         cluster.settle()
@@ -76,31 +72,52 @@ def main():
         fresh = generated(cluster) * options.megabytes * 1_000_000
         print(f"{plan['bytes'] / 1e6:.0f} MB move, at least {plan['least_bytes'] / 1e6:.0f}; "
               f"--generate would move {fresh / 1e6:.0f}", flush=True)
-        is_back = True
-        for name, limit in [*LIMITS.items()] * options.runs:
-            if not is_back:
+        for name, limit in LIMITS.items():
+            if moves:
                 back = [word for one in NEW for word in ("--leave", one)]
                 cluster.ballast("rebalance", "--throttle", "10GB/s", "--wait", *back)
             there = ["rebalance", "--throttle", limit, "--wait"]
-            runs[name].append(measure_once(cluster, [there], options.before, options.rate))
-            show(name, runs[name][-1], {})
-            is_back = False
-        runs[FEWER] = [measure_once(cluster, [["scale", "kafka", "4"]], options.before, options.rate)]
-        show(FEWER, runs[FEWER][0], {})
+            moves[name] = measure_once(cluster, [there], options.before, options.rate)
+            show(name, moves[name], {})
+        moves[FEWER] = measure_once(cluster, [["scale", "kafka", "4"]], options.before, options.rate)
+        show(FEWER, moves[FEWER], {})
         left = limits_left(cluster)
     finally:
         cluster.stop()
-    finish(runs, plan, fresh, left)
+    return {"moves": moves, "bytes_ratio": plan["bytes"] / plan["least_bytes"], "generate_ratio": plan["bytes"] / fresh,
+            "limits_left": left, "hurt": sum(move["felt"][key] for move in moves.values()
+                                             for key in ("failed", "lost", "duplicated"))}
 
 
-def finish(runs, plan, fresh, left):
-    shown = {title: report.figures({name: [run[key] for run in done] for name, done in runs.items()})
-             for title, key in (("longest stall", "stall"), ("whole move", "seconds"))}
-    for title, columns in shown.items():
-        report.print_table(title, columns)
-    hurt = sum(run["felt"][key] for done in runs.values() for run in done for key in ("failed", "lost", "duplicated"))
-    values = {"bytes_ratio": plan["bytes"] / plan["least_bytes"], "generate_ratio": plan["bytes"] / fresh,
-              "hurt": hurt, "limits_left": left}
+def main():
+    parser = argparse.ArgumentParser()
+    parser.add_argument("--runs", type=int, default=3)
+    parser.add_argument("--before", type=int, default=5, help="seconds without any disturbance, before each move")
+    parser.add_argument("--rate", type=int, default=80, help="records a second")
+    parser.add_argument("--megabytes", type=int, default=2000)
+    options = parser.parse_args()
+    tree = subprocess.check_output(["tests/integration/released/build", BASELINE], text=True).strip()
+    programs = {"0.2.0": pathlib.Path(tree) / "build/release/bin", "current": clusters.BIN}
+    runs = {version: [] for version in programs}
+    for version in [*programs] * options.runs:
+        print(f"\n{version}", flush=True)
+        runs[version].append(measure_moves(programs[version], options))
+    finish(runs)
+
+
+def finish(runs):
+    values = {key: max(run[key] for run in runs["current"])
+              for key in ("bytes_ratio", "generate_ratio", "hurt", "limits_left")}
+    shown = {}
+    for key in ("seconds", "stall"):
+        ratios = []
+        for move in (*LIMITS, FEWER):
+            title = f"{move}: {key}"
+            shown[title] = report.figures({version: [run["moves"][move][key] for run in done]
+                                           for version, done in runs.items()})
+            report.print_table(title, shown[title])
+            ratios.append(shown[title]["current"]["median"] / shown[title]["0.2.0"]["median"])
+        values[key] = max(ratios)
     goals = json.loads((pathlib.Path(__file__).parent / "goals.json").read_text())
     report.write("scale", shown | {"runs": runs}, goals, values, report.judge(goals, values))
 

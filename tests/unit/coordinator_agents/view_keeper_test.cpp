@@ -209,10 +209,65 @@ TEST_F(Keeper, MayBeDestroyedAtAnyMoment) {
     }
 }
 
-TEST(SnapshotPeriod, KeepsTheCostBelowATenth) {
-    EXPECT_EQ(snapshot_period(5ms, 1000ms), 1000ms);
-    EXPECT_EQ(snapshot_period(100ms, 1000ms), 1000ms);
-    EXPECT_EQ(snapshot_period(450ms, 1000ms), 4500ms);
+TEST_F(Keeper, FollowsSomeTopicsWithoutReadingTheOthers) {
+    const test::FakeTopic before{
+        .partitions = {{{0, 1}, {0, 1}, {}, {}}, {{1, 0}, {1, 0}, {}, {}}}};
+    kafka_.topics = {{"a", before}, {"moving", before}, {"z", before}};
+    kafka_.topics["z"].partitions[1] = {{1, 0, 2}, {1, 0}, {2}, {}};
+    start(3, 1, {.period = 30s, .answer = 100ms});
+    ASSERT_TRUE(eventually(whole));
+    const auto& kafka = keeper_->view().kafka;
+    const auto taken = kafka.taken;
+    const auto partition = [&](const std::string& name) {
+        std::size_t place = 0;
+        while (kafka.partitions.name(place) != name) {
+            ++place;
+        }
+        return kafka.partitions.at(place);
+    };
+    kafka_.topics["a"].partitions[0].isr = {0};
+    kafka_.topics["moving"].partitions[0] = {{0, 1, 2}, {1, 0}, {2}, {}};
+    test::run(io_, keeper_->follow({"moving"}, 5s));
+    EXPECT_EQ(kafka.taken, taken) << "a stop must not take this for a snapshot";
+    EXPECT_GT(kafka.followed, taken);
+    EXPECT_THAT(partition("moving-0").replicas, ::testing::ElementsAre(0, 1, 2));
+    EXPECT_EQ(partition("moving-0").adding, 0b100U);
+    EXPECT_EQ(partition("moving-0").leader, 1);
+    EXPECT_THAT(partition("moving-1").replicas, ::testing::ElementsAre(1, 0));
+    EXPECT_EQ(partition("a-0").isr, 0b11U);
+    EXPECT_EQ(partition("z-1").adding, 0b100U);
+
+    kafka_.topics["moving"].partitions[0] = {{2, 1}, {1, 2}, {}, {}};
+    test::run(io_, keeper_->follow({"moving"}, 5s));
+    EXPECT_THAT(partition("moving-0").replicas, ::testing::ElementsAre(2, 1));
+    EXPECT_EQ(partition("moving-0").adding, 0U);
+    EXPECT_EQ(kafka.taken, taken);
+}
+
+TEST_F(Keeper, TakesASnapshotIfAFollowedTopicOrTheControllerHasChanged) {
+    kafka_.topics["moving"] = {.partitions = {{{0, 1}, {0, 1}, {}, {}}}};
+    start(3, 1, {.period = 2s, .answer = 100ms});
+    ASSERT_TRUE(eventually(whole));
+    kafka_.topics["moving"].partitions.push_back({{0, 1}, {0, 1}, {}, {}});
+    test::run(io_, keeper_->follow({"moving"}, 5s));
+    EXPECT_EQ(keeper_->view().kafka.partitions.partitions(), 2U);
+    kafka_.controller = 1;
+    test::run(io_, keeper_->follow({"moving"}, 5s));
+    EXPECT_EQ(keeper_->view().kafka.controller, 1);
+}
+
+TEST_F(Keeper, RestsUntilANodeChangesOrSomebodyAsks) {
+    start(3, 1, {.period = 20ms, .answer = 1s, .fresh = 100ms});
+    const auto rests = [](const ClusterView& view) { return view.is_at_rest; };
+    ASSERT_TRUE(eventually(rests));
+    EXPECT_EQ(keeper_->view().metadata_fresh, 160ms);
+    const auto question = clock_.steady();
+    test::run(io_, keeper_->catch_up(5s));
+    EXPECT_GE(keeper_->view().kafka.taken, question);
+    EXPECT_EQ(keeper_->view().metadata_fresh, 100ms);
+    ASSERT_TRUE(eventually(rests));
+    agents_["kafka-1"]->trouble = Trouble::unreachable;
+    EXPECT_TRUE(eventually(std::not_fn(rests)));
 }
 
 }  // namespace

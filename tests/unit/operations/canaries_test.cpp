@@ -80,7 +80,7 @@ TEST_F(Roll, ACanaryThatNeverMeasuresHoldsNothingUpAndIsNamed) {
 TEST_F(Roll, GoesOnOnlyWhenClientsDoNotWaitAnyMore) {
     begin();
     cluster.clients_wait = std::chrono::milliseconds{900};
-    for (int second = 0; second < 30; ++second) {
+    for (int second = 0; second < 15; ++second) {
         tick();
     }
     EXPECT_THAT(cluster.restarted, IsEmpty());
@@ -93,13 +93,44 @@ TEST_F(Roll, GoesOnOnlyWhenClientsDoNotWaitAnyMore) {
 TEST_F(Roll, IsNotHeldForEverByAClusterThatIsAlwaysSlow) {
     cluster.clients_wait = std::chrono::milliseconds(900);
     begin({.work = {.options = {.role = RollRole::kafka, .nodes = {"kafka-0", "kafka-1"}}}});
-    for (int second = 0; second < 115; ++second) {
+    for (int second = 0; second < 18; ++second) {
         tick();
     }
     EXPECT_THAT(cluster.restarted, IsEmpty());
-    ASSERT_TRUE(run());
+    ASSERT_TRUE(run(60));
     EXPECT_EQ(cluster.restarted.size(), 2U);
     EXPECT_EQ(book.all().back().state, OperationState::done);
+}
+
+TEST_F(Roll, TakesLongToAcceptALatencyThatBeganAfterARestart) {
+    begin({.work = {.options = {.role = RollRole::kafka, .nodes = {"kafka-1", "kafka-0"}}}});
+    while (find_turn("kafka-0") != Turn::done && find_turn("kafka-1") != Turn::done) {
+        tick();
+    }
+    ASSERT_EQ(cluster.restarted.size(), 1U);
+    cluster.clients_wait = std::chrono::milliseconds(900);
+    EXPECT_FALSE(run(110));
+    EXPECT_EQ(cluster.restarted.size(), 1U);
+    EXPECT_TRUE(run());
+}
+
+TEST_F(Roll, PausesLongerAfterALongerStall) {
+    const auto pause_after = [&](int stall) {
+        cluster = SmallCluster{4, 3, kTwoPairs};
+        attention = {};
+        book = OperationBook();
+        begin({.work = {.options = {.role = RollRole::kafka, .nodes = {"kafka-0"}}}});
+        cluster.clients_wait = std::chrono::milliseconds(stall);
+        run(3);
+        cluster.clients_wait = std::chrono::milliseconds(20);
+        int paused = 0;
+        for (tick(); find_turn("kafka-0") == Turn::waiting; tick()) {
+            ++paused;
+        }
+        return paused;
+    };
+    EXPECT_EQ(pause_after(600), 1);
+    EXPECT_EQ(pause_after(9000), 3);
 }
 
 TEST_F(Roll, TakesNoWaitForUsualThatPasses) {

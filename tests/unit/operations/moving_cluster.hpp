@@ -44,6 +44,7 @@ class MovingCluster {
     std::string down;  // a broker that does not serve
     SteadyTime now = SteadyTime{} + std::chrono::hours{1};
     std::chrono::milliseconds clients_wait{20};
+    std::chrono::milliseconds request_cost{0};  // of each partition that is reassigned
     std::size_t most_at_once = 0;
     bool moved_without_limit = false;
 
@@ -171,7 +172,8 @@ class MovingReplicas : public ::testing::Test {
         if (auto* const operation = book.worker()) {
             step = advance(*operation, attention, now);
             for (const auto& order : step.orders) {
-                note_answer(attention, order, cluster.obey(order));
+                note_answer(attention, order, cluster.obey(order),
+                            cluster.request_cost * std::ssize(order.moves));
             }
         } else {
             for (const auto& [id, order] : limits_left(book.all(), now)) {

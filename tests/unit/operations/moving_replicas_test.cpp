@@ -50,7 +50,7 @@ TEST_F(MovingReplicas, ComeInAWindowThatFollowsTheCanaryIfTheyAreSmall) {
 
 TEST_F(MovingReplicas, LoseNoOldReplicaWhileSmallOnesAreCreated) {
     begin(0, 1000);
-    while (cluster.most_at_once == 0) {
+    while (!cluster.partitions.back().is_running()) {
         tick();
     }
     cluster.partitions.back().left = 1000;
@@ -63,6 +63,50 @@ TEST_F(MovingReplicas, LoseNoOldReplicaWhileSmallOnesAreCreated) {
         tick();
     }
     EXPECT_FALSE(has_both()) << "one that hangs holds up the others only for a while";
+}
+
+TEST_F(MovingReplicas, BeginWithTheLargestAndLimitWhatALeaderSends) {
+    cluster.partitions.resize(90);
+    begin();
+    auto moves = *book.worker()->moves.all;
+    for (auto& move : moves) {
+        move.bytes += move.partition;
+        move.to = {move.partition % 3 + 1};
+        cluster.partitions[static_cast<std::size_t>(move.partition)].replicas = move.from = {0};
+        cluster.partitions[static_cast<std::size_t>(move.partition)].isr = {0};
+    }
+    book.worker()->moves.all = std::make_shared<const std::vector<PartitionMove>>(moves);
+    cluster.copy_takes = 100;
+    EXPECT_FALSE(run(10));
+    EXPECT_EQ(cluster.most_at_once, 40U);
+    EXPECT_TRUE(cluster.partitions[50].is_running());
+    EXPECT_FALSE(cluster.partitions[49].is_running());
+}
+
+TEST_F(MovingReplicas, KeepASlowControllerBusyForOnlyASecondAtATime) {
+    cluster.partitions.resize(300);
+    cluster.request_cost = std::chrono::milliseconds{125};
+    begin(0, 1000);
+    EXPECT_FALSE(run(3));
+    for (int steps = 0; book.worker() != nullptr && steps < 200; ++steps) {
+        tick();
+        for (const auto& order : step.orders) {
+            ASSERT_LE(order.moves.size(), 8U);
+        }
+    }
+    EXPECT_THAT(cluster.replicas(), Each(kAfter));
+}
+
+TEST_F(MovingReplicas, FollowTheirTopicOnlyWhileItMoves) {
+    begin();
+    tick();
+    EXPECT_THAT(step.followed, ::testing::Optional(IsEmpty())) << "the throttles come first";
+    while (cluster.replicas() != std::vector(kPartitions, kAfter)) {
+        tick();
+        ASSERT_THAT(step.followed, ::testing::Optional(::testing::ElementsAre("t")));
+    }
+    tick();
+    EXPECT_THAT(step.followed, ::testing::Optional(IsEmpty()));
 }
 
 TEST_F(MovingReplicas, TellHowFarAndHowFastTheyAre) {

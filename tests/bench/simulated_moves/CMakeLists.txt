@@ -1,0 +1,2 @@
+ballast_executable(simulated_moves SOURCES simulated_moves.cpp
+  DEPS ballast_coordinator_agents ballast_coordinator_operations)
