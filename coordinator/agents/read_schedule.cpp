@@ -72,8 +72,8 @@ void ReadSchedule::note_snapshot(const ClusterView& view, milliseconds cost, Ste
     if (std::exchange(digest_, digest) != digest || !digest) {
         note_change(ended);
     } else if (ended - changed_ >= least_ * 10) {
-        rest_factor_ =
-            std::clamp(static_cast<int>(least_ * rest_factor(view.kafka) / period_), 1, 4);
+        // An expensive snapshot cannot be had on demand, so it must not get any older.
+        rest_factor_ = period_ > least_ ? 1 : rest_factor(view.kafka);
     }
 }
 

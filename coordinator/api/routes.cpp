@@ -3,6 +3,8 @@
 #include <json/json.h>
 
 #include <algorithm>
+#include <boost/asio/co_spawn.hpp>
+#include <boost/asio/detached.hpp>
 #include <iterator>
 #include <optional>
 
@@ -62,8 +64,11 @@ net::awaitable<Response> catch_up_and_answer(ApiParts& parts, OfView answer, Req
 }
 
 net::awaitable<Response> get_health(ApiParts& parts, Request request) {
-    if (flag(request, "catch_up") || is_at_rest(parts)) {
+    if (flag(request, "catch_up")) {
         co_await parts.catch_up();
+    } else if (is_at_rest(parts)) {
+        // This answer must not wait, but a caller that polls gets current ones from now on.
+        net::co_spawn(co_await net::this_coro::executor, parts.catch_up(), net::detached);
     }
     const auto view = parts.view();
     if (!view) {

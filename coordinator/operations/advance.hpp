@@ -95,6 +95,10 @@ struct MoveAttention {
     Topics topics = Topics::not_known;
     std::int64_t rate = 0;  // This is the lowest that one of them shall have.
     std::map<std::int32_t, AutoThrottle> throttles;
+    // Each broker's part in the running copies, as a sender or as a receiver.
+    std::map<std::int32_t, double> shares;
+    std::set<std::string> followed;  // The last step has asked for these topics, at this time:
+    SteadyTime followed_since;
     SmallWindow window;
     RequestSize request;
     SteadyTime small_submitted;

@@ -61,7 +61,8 @@ void AutoThrottle::adjust(std::int64_t copied, std::int64_t written) {
     } else if (latency > 1.7 * rest_ + kNoticed) {
         slow_down(latency);
     } else {
-        speed_up(copied < 0 || copied + written >= rate_ / 2);
+        // If the use is unknown, the deepest cut must still lead back to about the first rate.
+        speed_up(copied < 0 ? rate_ < 16 * kFirst : copied + written >= rate_ / 2);
     }
     const auto bounded = [&](std::int64_t rate) {
         return std::min(std::max({rate, kLowest, 2 * written}), kHighest);

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 #include <set>
 
@@ -96,8 +97,15 @@ void adjust(const Operation& operation, MoveAttention& moving, const MoveProgres
     if (is_due || moving.rate == 0) {
         moving.adjusted = now.now;
     }
-    // No broker copies faster than all together. If no bytes seem to be left, the rate is unknown.
-    const auto copied = progress.bytes.done >= progress.bytes.all ? -1 : progress.rate;
+    // If no bytes seem to be left, the rate is unknown.
+    const auto copied_by = [&](std::int32_t id) -> std::int64_t {
+        const auto share = operation.moves.on_disks
+                               ? 1 / static_cast<double>(operation.moves.limited_brokers.size())
+                               : moving.shares[id];
+        return progress.bytes.done >= progress.bytes.all
+                   ? -1
+                   : std::llround(share * static_cast<double>(progress.rate));
+    };
     moving.rate = INT64_MAX;
     for (const auto id : operation.moves.limited_brokers) {
         auto& throttle = moving.throttles[id];
@@ -106,7 +114,7 @@ void adjust(const Operation& operation, MoveAttention& moving, const MoveProgres
             throttle.sample(*node->clients_wait);
         }
         if (is_due) {
-            throttle.adjust(copied, moving.inbound);
+            throttle.adjust(copied_by(id), moving.inbound);
         }
         moving.rate = std::min(moving.rate, throttle.rate());
     }

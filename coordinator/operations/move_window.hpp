@@ -53,14 +53,19 @@ class RequestSize {
   public:
     std::size_t most() const { return most_; }
     // A KRaft controller takes a whole request in one write, so it need not begin with small ones.
-    void begin(bool is_kraft) { most_ = most_ > 0 ? most_ : is_kraft ? kLargest : kTakenAtOnce; }
+    void begin(bool is_kraft) {
+        smallest_ = is_kraft ? 50 : 5;
+        if (most_ == 0) {
+            most_ = is_kraft ? kLargest : kTakenAtOnce;
+        }
+    }
     void note_request(std::size_t partitions, std::chrono::milliseconds took) {
         constexpr std::chrono::milliseconds kGoal{1000};
-        constexpr std::size_t kSmallest = 5;
         const auto fitting = partitions * kGoal.count() /
                              static_cast<std::size_t>(std::max<std::int64_t>(took.count(), 1));
         if (took > kGoal) {
-            most_ = std::max(std::min(fitting, most_), kSmallest);
+            // A pause of the controller can delay a request of any size.
+            most_ = std::max({std::min(fitting, most_), most_ / 2, smallest_});
         } else {
             most_ = std::max(most_, std::min({fitting, partitions * 2, kLargest}));
         }
@@ -69,6 +74,7 @@ class RequestSize {
   private:
     static constexpr std::size_t kLargest = 200;
     std::size_t most_ = 0;
+    std::size_t smallest_ = 0;
 };
 
 }  // namespace ballast::coordinator

@@ -15,6 +15,7 @@
 #include "coordinator/operations/move_measures.hpp"
 #include "coordinator/operations/move_steps.hpp"
 #include "coordinator/operations/move_survey.hpp"
+#include "coordinator/operations/replica_orders.hpp"
 #include "coordinator/operations/stalls.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
@@ -158,6 +159,34 @@ bool is_small(const Moves& moves, const MoveAttention& moving, std::size_t move)
            std::max(planned, measured.bytes) < kSmallPartition;
 }
 
+void note_shares(const MoveSurvey& survey, const OpenMoves& open, MoveAttention& moving) {
+    std::map<std::int32_t, std::pair<int, int>> sent_and_taken;
+    int copies = 0;
+    for (const auto i : open.running) {
+        for (const auto id : survey.takers(i)) {
+            ++sent_and_taken[survey.leader(i).value_or(-1)].first;
+            ++sent_and_taken[id].second;
+            ++copies;
+        }
+    }
+    if (copies > 0) {
+        moving.shares.clear();
+    }
+    for (const auto& [id, counts] : sent_and_taken) {
+        moving.shares[id] = static_cast<double>(std::max(counts.first, counts.second)) / copies;
+    }
+}
+
+// A replica may go only if its ISR was read just now. The snapshot of a large cluster is still
+// good enough for other steps when it is many seconds old.
+bool is_current(const std::string& topic, const MoveAttention& moving, const Situation& now) {
+    const auto& kafka = now.view.kafka;
+    const auto since = now.now - std::max<SteadyTime::duration>(std::chrono::seconds{3},
+                                                                now.view.metadata_fresh / 8);
+    return kafka.taken >= since || (kafka.followed >= std::max(since, moving.followed_since) &&
+                                    moving.followed.contains(topic));
+}
+
 // A removal raises the leader epoch, and the partition's clients wait until every replica has seen
 // that. A broker that is still creating small replicas sees it only after the last one.
 std::size_t small_removals_allowed(const Moves& moves, const MoveSurvey& survey,
@@ -181,6 +210,7 @@ bool remove_old_replicas(const Moves& moves, const MoveSurvey& survey, const Ope
     std::vector<PartitionMove> due;
     auto small_left = small_removals_allowed(moves, survey, open, moving, now);
     moving.removes_small = false;
+    bool awaits_reading = false;
     for (const auto i : open.running) {
         const auto& move = (*moves.all)[i];
         if (survey.place(i) != MovePlace::doubled || due.size() >= moving.request.most()) {
@@ -188,6 +218,10 @@ bool remove_old_replicas(const Moves& moves, const MoveSurvey& survey, const Ope
         }
         auto kept = moving.abandoned && !survey.takers(i).empty() ? move.to : survey.target(move);
         if (!survey.out_of_sync(i, kept).empty()) {
+            continue;
+        }
+        if (!is_current(move.topic, moving, now)) {
+            awaits_reading = true;
             continue;
         }
         if (is_small(moves, moving, i)) {
@@ -200,7 +234,7 @@ bool remove_old_replicas(const Moves& moves, const MoveSurvey& survey, const Ope
         due.push_back(
             {.topic = move.topic, .partition = move.partition, .from = {}, .to = std::move(kept)});
     }
-    const bool is_any_due = !due.empty();
+    const bool is_any_due = awaits_reading || !due.empty();
     submit(std::move(due), now.view, step);
     return is_any_due;
 }
@@ -224,9 +258,11 @@ void note_invalid_lists(Operation& operation, MoveAttention& moving, const Situa
     }
 }
 
-// As many as each broker may take at a time, and only those that Kafka throttles.
-void begin_next(const Moves& moves, const MoveSurvey& survey, const OpenMoves& open,
-                MoveAttention& moving, const Situation& now, Step& step) {
+// As many as each broker may take at a time, and only those that Kafka throttles. It returns the
+// topics of these moves, and of those that wait for a reading.
+std::set<std::string> begin_next(const Moves& moves, const MoveSurvey& survey,
+                                 const OpenMoves& open, MoveAttention& moving, const Situation& now,
+                                 Step& step) {
     std::map<std::int32_t, std::size_t> small_takes;
     std::map<std::int32_t, std::size_t> large_takes;
     std::map<std::optional<std::int32_t>, std::size_t> large_sends;
@@ -239,6 +275,8 @@ void begin_next(const Moves& moves, const MoveSurvey& survey, const OpenMoves& o
     };
     std::ranges::for_each(open.running, count);
     std::vector<PartitionMove> next;
+    std::set<std::string> topics;
+    std::size_t chosen = 0;
     for (const auto i : open.ready) {
         const auto& takers = survey.takers(i);
         const bool small = is_small(moves, moving, i);
@@ -250,7 +288,7 @@ void begin_next(const Moves& moves, const MoveSurvey& survey, const OpenMoves& o
         if (small && is_full) {
             moving.window.note_full();
         }
-        if (next.size() >= moving.request.most() || is_full || (small && moving.removes_small)) {
+        if (chosen >= moving.request.most() || is_full || (small && moving.removes_small)) {
             continue;
         }
         if (!takers.empty() && !moving.throttled.contains(i)) {
@@ -260,52 +298,50 @@ void begin_next(const Moves& moves, const MoveSurvey& survey, const OpenMoves& o
             continue;
         }
         count(i);
-        moving.small_submitted = small ? now.now : moving.small_submitted;
+        ++chosen;
         const auto& move = (*moves.all)[i];
-        next.push_back(
-            {.topic = move.topic,
-             .partition = move.partition,
-             .from = {},
-             .to = moving.replaces_at_once ? survey.target(move) : survey.first_target(i)});
+        topics.insert(move.topic);
+        auto to = moving.replaces_at_once ? survey.target(move) : survey.first_target(i);
+        const auto present = replica_ids(now.view.kafka.partitions, survey.in_table(i).value_or(0));
+        if (copies_made(to, present) == 0 || is_current(move.topic, moving, now)) {
+            moving.small_submitted = small ? now.now : moving.small_submitted;
+            next.push_back({.topic = move.topic,
+                            .partition = move.partition,
+                            .from = {},
+                            .to = std::move(to)});
+        }
     }
     submit(std::move(next), now.view, step);
+    return topics;
 }
 
-// The topics in which the next step may remove a replica, or must see the effect of this one.
-std::vector<std::string> topics_to_follow(const Moves& moves, const MoveSurvey& survey,
-                                          const MoveAttention& moving, const Step& step) {
-    std::set<std::string> topics;
+// The next step reads these topics, and those in which a move runs.
+void follow(std::set<std::string> topics, const Moves& moves, const MoveSurvey& survey,
+            MoveAttention& moving, SteadyTime now, Step& step) {
     for (std::size_t i = 0; i < moves.all->size(); ++i) {
-        const auto& move = (*moves.all)[i];
-        const auto place = survey.place(i);
-        const bool removes_at_once =
-            moves.back || moving.replaces_at_once ||
-            (copies_made(move.from, move.to) == 0 && move.to.size() < move.from.size());
-        if (place == MovePlace::waits
-                ? removes_at_once
-                : place != MovePlace::there && place != MovePlace::elsewhere) {
-            topics.insert(move.topic);
+        if (const auto place = survey.place(i); place == MovePlace::moves ||
+                                                place == MovePlace::doubled ||
+                                                place == MovePlace::outbound) {
+            topics.insert((*moves.all)[i].topic);
         }
     }
-    for (const auto& order : step.orders) {
-        for (const auto& move : order.moves) {
-            topics.insert(move.topic);
-        }
-    }
-    return {topics.begin(), topics.end()};
+    step.followed.emplace(topics.begin(), topics.end());
+    moving.followed = std::move(topics);
+    moving.followed_since = now;
 }
 
-std::vector<std::string> topics_at(const PartitionTable& table,
-                                   const std::vector<std::size_t>& places) {
+std::set<std::string> topics_at(const PartitionTable& table,
+                                const std::vector<std::size_t>& places) {
     std::set<std::string> topics;
     for (const auto place : places) {
         topics.insert(table.topics()[table.at(place).topic].name);
     }
-    return {topics.begin(), topics.end()};
+    return topics;
 }
 
-// One snapshot is no proof that a cancel is finished: it may be older than the last reassignment
-// that was submitted, or have the replicas and the reassignments of two different moments.
+// One snapshot is no proof that a cancel or a pause is finished: it may be older than the last
+// reassignment that was submitted, or have the replicas and the reassignments of two different
+// moments.
 bool has_settled(MoveAttention& moving, const KafkaView& kafka) {
     constexpr std::chrono::seconds kConfirmed{3};
     const auto taken = kafka.taken.value_or(SteadyTime{});
@@ -375,14 +411,14 @@ bool follow_moves(Operation& operation, Attention& attention, const Situation& n
         if (waits == 0 && !moving.abandoned &&
             return_leaders(survey.led_by_others(), attention, now, step) ==
                 LeadersReturn::under_way) {
-            step.followed = topics_at(now.view.kafka.partitions, survey.led_by_others());
+            follow(topics_at(now.view.kafka.partitions, survey.led_by_others()), moves, survey,
+                   moving, now.now, step);
             return false;
         }
-        if (moves.back && !has_settled(moving, now.view.kafka)) {
+        if ((moves.back || waits > 0) && !has_settled(moving, now.view.kafka)) {
             return false;
         }
-        // Removing the throttles needs no metadata.
-        step.followed.emplace();
+        follow({}, moves, survey, moving, now.now, step);
         return end_moves(operation, attention, now, step, waits,
                          survey.count(MovePlace::elsewhere));
     }
@@ -390,16 +426,18 @@ bool follow_moves(Operation& operation, Attention& attention, const Situation& n
     moving.window.adjust(clients_waiting(now.view, attention.clients_may_wait).has_value(),
                          now.now);
     moving.to_throttle = choose_throttled(moves, by_urgency(open));
+    note_shares(survey, open, moving);
+    std::set<std::string> begun;
     if (moving.abandoned) {
         tell_problems(moving, step);
     } else if (go_on_moving(operation, attention, now, step)) {
         note_invalid_lists(operation, moving, now);
-        begin_next(moves, survey, open, moving, now, step);
+        begun = begin_next(moves, survey, open, moving, now, step);
     }
     if (now.now - attention.progress.last >= kLookForFailures) {
         name_running(moves, open, step);
     }
-    step.followed = topics_to_follow(moves, survey, moving, step);
+    follow(std::move(begun), moves, survey, moving, now.now, step);
     return false;
 }
 

@@ -73,6 +73,10 @@ class Reconciler {
     }
 
     net::awaitable<bool> step(std::string id) {
+        // A stage may stop a node, and the metadata of a cluster at rest is too old for that.
+        if (parts_.view()->is_at_rest) {
+            co_await parts_.catch_up();
+        }
         const auto state = co_await observe();
         auto& memory = memories_[id];
         std::optional<Action> action;

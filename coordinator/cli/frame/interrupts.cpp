@@ -5,12 +5,16 @@
 
 namespace ballast::cli {
 
-Interrupts::Interrupts() {
+Interrupts::Interrupts(bool defers_hangup) {
     sigset_t signals;
     sigemptyset(&signals);
     sigaddset(&signals, SIGINT);
     sigaddset(&signals, SIGTERM);
-    ::pthread_sigmask(SIG_BLOCK, &signals, &previous_);
+    auto blocked = signals;
+    if (defers_hangup) {
+        sigaddset(&blocked, SIGHUP);
+    }
+    ::pthread_sigmask(SIG_BLOCK, &blocked, &previous_);
     fd_ = ::signalfd(-1, &signals, SFD_NONBLOCK | SFD_CLOEXEC);
 }
 

@@ -9,7 +9,8 @@ namespace ballast::cli {
 // SIGTERM are blocked and counted here.
 class Interrupts {
   public:
-    Interrupts();
+    // With `defers_hangup`, a lost terminal ends the process only after this object.
+    explicit Interrupts(bool defers_hangup = false);
     ~Interrupts();
     Interrupts(const Interrupts&) = delete;
     Interrupts& operator=(const Interrupts&) = delete;

@@ -57,7 +57,8 @@ class Up {
     Terminal& terminal_;
     SystemClock clock_;
     SystemProcesses processes_;
-    std::optional<Interrupts> interrupts_{std::in_place};  // empty during a prompt
+    // It is empty during a prompt. A lost terminal must not leave the queued brokers unstarted.
+    std::optional<Interrupts> interrupts_{std::in_place, true};
     ClusterStart start_;
     SteadyTime begin_;
     std::size_t places_ = start_places(std::thread::hardware_concurrency());
@@ -154,7 +155,7 @@ int Up::confirm(const coordinator::DocumentChange& change) {
     }
     interrupts_.reset();
     const auto confirmed = confirm_offline_change(change, options_.confirmed, terminal_);
-    interrupts_.emplace();
+    interrupts_.emplace(true);
     begin_ = clock_.steady();  // the time at the prompt does not count toward --timeout
     return confirmed ? kExitDone : fail_with(confirmed.error());
 }
@@ -312,7 +313,8 @@ int Up::wait() {
            start_queued(std::string(*start_.queued().begin()))) {
     }
     if (result.verdict == Verdict::wait) {
-        return lost_quorum_ ? fail_with(*lost_quorum_) : cancel();
+        // After a failed start, the other nodes may already serve clients, so they keep running.
+        return lost_quorum_ ? fail_with(*lost_quorum_) : broken_off() ? cancel() : kExitNo;
     }
     if (result.verdict == Verdict::ready && !start_.lost_nodes().empty()) {
         if (const int code = take_over(); code != kExitDone) {

@@ -36,6 +36,14 @@ TEST(AutoThrottle, FollowsACapacityThatFallsToATenthWithinTwoMinutes) {
     EXPECT_LT(copy_for(100, {.capacity = 20 * kMebi}, throttle).overloaded_share, 0.05);
 }
 
+TEST(AutoThrottle, StaysWithinTheReachOfACutIfItsUseIsUnknown) {
+    AutoThrottle throttle;
+    for (int interval = 0; interval < 100; ++interval) {
+        throttle.adjust(-1, 0);
+    }
+    EXPECT_LT(throttle.rate() / 20, 2 * AutoThrottle::kFirst);
+}
+
 TEST(AutoThrottle, ProtectsClientsAgainOnceTheNoiseHasEnded) {
     AutoThrottle throttle;
     copy_for(100, {.slow_percent = 100, .slow_ms = 1500}, throttle);

@@ -37,7 +37,8 @@ class MovingCluster {
     std::string refusal;  // Kafka's answer to every reassignment and cancel; empty: it obeys
     std::int32_t cordoned = -1;
     bool has_metadata = true;
-    std::size_t longest_list = 0;  // of throttled replicas, in bytes
+    std::chrono::seconds snapshot_age{0};  // A large cluster accepts up to 24 s.
+    std::size_t longest_list = 0;          // of throttled replicas, in bytes
     std::map<std::int32_t, std::int64_t> limits;
     std::string senders;
     std::string takers;
@@ -69,7 +70,8 @@ class MovingCluster {
         }
         view.kafka.partitions = std::move(table).build();
         view.now = now;
-        view.kafka.taken = has_metadata ? std::optional(now) : std::nullopt;
+        view.kafka.taken = has_metadata ? std::optional(now - snapshot_age) : std::nullopt;
+        view.metadata_fresh = std::chrono::seconds{24};
         for (auto& node : view.nodes) {
             node.heard = now;
             node.epoch = 7;

@@ -87,7 +87,7 @@ TEST_F(MovingReplicas, KeepASlowControllerBusyForOnlyASecondAtATime) {
     cluster.partitions.resize(300);
     cluster.request_cost = std::chrono::milliseconds{125};
     begin(0, 1000);
-    EXPECT_FALSE(run(3));
+    EXPECT_FALSE(run(4));
     for (int steps = 0; book.worker() != nullptr && steps < 200; ++steps) {
         tick();
         for (const auto& order : step.orders) {
@@ -95,6 +95,30 @@ TEST_F(MovingReplicas, KeepASlowControllerBusyForOnlyASecondAtATime) {
         }
     }
     EXPECT_THAT(cluster.replicas(), Each(kAfter));
+}
+
+TEST_F(MovingReplicas, LoseNoReplicaByAnOldSnapshot) {
+    begin();
+    cluster.snapshot_age = std::chrono::seconds{10};
+    EXPECT_FALSE(run(20));
+    EXPECT_EQ(cluster.partitions.front().replicas, (Ids{0, 1, 2, 3}));
+    cluster.snapshot_age = {};
+    EXPECT_TRUE(run());
+}
+
+TEST_F(MovingReplicas, KeepTheirThrottlesIfAPauseSeesASnapshotFromBeforeTheyBegan) {
+    begin();
+    while (cluster.most_at_once == 0) {
+        tick();
+    }
+    cluster.partitions = std::vector<MovingCluster::Partition>(kPartitions);
+    ASSERT_TRUE(book.steer("rebalance-1", OperationEvent::pause, "a test", {}));
+    for (int second = 0; second < 10; ++second) {
+        ++cluster.snapshot_age;
+        tick();
+    }
+    EXPECT_EQ(book.worker()->state, OperationState::pausing);
+    EXPECT_EQ(cluster.limits.size(), 4U);
 }
 
 TEST_F(MovingReplicas, FollowTheirTopicOnlyWhileItMoves) {
@@ -159,6 +183,7 @@ TEST_F(MovingReplicas, RaiseTheAutomaticThrottleOnlyWhileTheCopiesUseIt) {
     };
     EXPECT_EQ(throttle_after_20_seconds(kMebi), 32 * kMebi);
     EXPECT_GT(throttle_after_20_seconds(100 * kMebi), 32 * kMebi);
+    EXPECT_EQ(cluster.limits.at(1), 32 * kMebi) << "it neither sends nor receives";
     EXPECT_GT(throttle_after_20_seconds(0), 32 * kMebi) << "the sizes are unknown";
 }
 
