@@ -1,7 +1,7 @@
 ballast_library(base
   SOURCES base/clock.cpp base/core_dumps.cpp base/files.cpp base/marked_text.cpp base/memory_maps.cpp
     base/process_identity.cpp base/properties.cpp base/units.cpp base/display_width.cpp base/sealed_text.cpp
-    base/setting_value.cpp
+    base/setting_value.cpp base/program_checksum.cpp
     base/version.cpp cluster/cluster_nodes.cpp cluster/metadata_from.cpp cluster/node_identity.cpp
     cluster/partition_name.cpp cluster/plugins.cpp net/address.cpp net/listener.cpp cluster/deployment.cpp
     cluster/desired_state.cpp cluster/replication_password.cpp

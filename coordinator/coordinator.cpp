@@ -133,7 +133,8 @@ Coordinator::Coordinator(Inputs inputs)
                return read_setting_now(std::move(node), std::move(name));
            },
            [this](const std::string& node) { return agent_endpoint(node); },
-           in_.agents} {}
+           in_.agents,
+           in_.sha256} {}
 
 GateParts Coordinator::gate_parts() {
     return {
@@ -210,6 +211,7 @@ RunnerParts Coordinator::runner_parts() {
         .publish_drains =
             [this](std::set<std::int32_t> drained, std::vector<Notice> notices) {
                 keeper_.own().drained = std::move(drained);
+                keeper_.own().in_maintenance = nodes_in_maintenance(operations_.book());
                 std::ranges::move(maintenance_notices(operations_.book(), clock_.wall()),
                                   std::back_inserter(notices));
                 set_notices(NoticesOf::drains, std::move(notices));

@@ -41,6 +41,7 @@ class Coordinator {
         CoordinatorPlacement placement = {};
         Deployment deployment = Deployment::local;
         std::int64_t chart_throttle = 0;  // as Goal::throttle, for scaling that the chart starts
+        std::string sha256 = {};          // of this program
     };
 
     explicit Coordinator(Inputs inputs);

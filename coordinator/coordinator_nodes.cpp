@@ -76,6 +76,11 @@ boost::asio::awaitable<Result<void>> Coordinator::administer(AdminWork work) {
             cluster.planned_factors = planned_factors(active->moves);
         }
     }
+    for (const auto& operation : std::as_const(operations_).book().all()) {
+        if (operation.work.kind == OperationKind::maintenance && !is_over(operation.state)) {
+            cluster.maintenances[operation.staged->goal.host] = operation.id;
+        }
+    }
     for (const auto& node : in_.identity.nodes) {
         cluster.nodes.push_back({.cluster = cluster.name,
                                  .role = node.role,

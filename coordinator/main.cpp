@@ -7,6 +7,7 @@
 
 #include "common/base/core_dumps.hpp"
 #include "common/base/files.hpp"
+#include "common/base/program_checksum.hpp"
 #include "common/base/text.hpp"
 #include "common/base/version.hpp"
 #include "common/net/address.hpp"
@@ -18,6 +19,7 @@
 #include "coordinator/platform/kubernetes/release_status.hpp"
 #include "coordinator/platform/local/local_nodes.hpp"
 #include "coordinator/platform/local/local_platform.hpp"
+#include "coordinator/state/newest_version.hpp"
 
 namespace {
 
@@ -73,6 +75,12 @@ Result<std::unique_ptr<Platform>> platform_of(const RunVerb& verb) {
 
 Result<Coordinator::Inputs> load(const RunVerb& verb) {
     Coordinator::Inputs inputs{.version = std::string(version())};
+    inputs.sha256 = own_checksum();
+    if (deployment_of(verb) != Deployment::kubernetes) {
+        const ClusterFolder cluster{verb.node_dir.parent_path()};
+        TRY_VOID(check_not_downgraded(cluster, "update"));
+        (void)remember_version(cluster, VersionRecord::coordinator);  // The disk may be full.
+    }
     TRY(inputs.platform, platform_of(verb));
     TRY_VOID(inputs.platform->prepare());
     const auto& folder = verb.node_dir;

@@ -27,6 +27,7 @@
 #include "agent/node/state_machine.hpp"
 #include "common/base/build_info.hpp"
 #include "common/base/core_dumps.hpp"
+#include "common/base/program_checksum.hpp"
 #include "common/base/text.hpp"
 #include "common/base/version.hpp"
 #include "common/cluster/plugins.hpp"
@@ -114,7 +115,8 @@ Result<Agent::Inputs> agent_inputs(const RunVerb& verb) {
     }
     inputs.versions = {.agent = std::string(version()),
                        .program = inputs.versions.program,
-                       .java = inputs.settings.java_version};
+                       .java = inputs.settings.java_version,
+                       .agent_sha256 = own_checksum()};
     TRY(inputs.journal, open_journal(inputs.folders, inputs.accepted_revision));
     if (const auto nodes = read_file(inputs.folders.nodes())) {
         TRY(const auto cluster, parse_cluster_nodes(*nodes));

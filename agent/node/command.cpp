@@ -42,7 +42,8 @@ std::string digest(const Command& command) {
                                   command.reason, command.expected_incarnation.value_or("-"),
                                   command.allow_unavailable,
                                   command.force_after.value_or(std::chrono::seconds{0}).count(),
-                                  command.binary, command.sha256));
+                                  command.binary, command.sha256) +
+                      command.stopped_for.value_or(""));
 }
 
 Result<Admission> admit(const Command& command, const Caller& caller, const Journal& journal,

@@ -33,6 +33,9 @@ Json::Value to_value(const Intent& intent) {
     out["reason"] = intent.reason;
     out["by"] = intent.by;
     put_force_after(out, intent.force_after);
+    if (intent.stopped_for) {
+        out["stopped_for"] = *intent.stopped_for;
+    }
     return out;
 }
 
@@ -132,6 +135,9 @@ Result<Intent> read_intent(const JsonView& view) {
     TRY(intent.reason, view.string("reason"));
     TRY(intent.by, view.string("by"));
     TRY(intent.force_after, read_force_after(view));
+    if (view.has("stopped_for")) {
+        TRY(intent.stopped_for, view.string("stopped_for"));
+    }
     return intent;
 }
 

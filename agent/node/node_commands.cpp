@@ -42,7 +42,8 @@ void Node::record(const Command& command, const std::string& by) {
             journal_.intent = {.run = false,
                                .reason = command.reason,
                                .by = by,
-                               .force_after = command.force_after};
+                               .force_after = command.force_after,
+                               .stopped_for = command.stopped_for};
             break;
         case Verb::restart:
         case Verb::shutdown:

@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "agent/node/node.hpp"
+#include "common/agent_api/stop_purpose.hpp"
 
 namespace ballast::agent {
 
@@ -36,6 +37,12 @@ NodeReport Node::report() const {
                       .heap_bytes = heap_bytes_,
                       .config_revision = revision_,
                       .epoch = journal_.epoch};
+    report.stopped_for =
+        journal_.intent.stopped_for.value_or(agent_api::purpose_in_reason(journal_.intent.reason));
+    if (const auto host = agent_api::host_in_maintenance(*report.stopped_for);
+        !host.empty() && state_ == State::stopped) {
+        report.next_step = "ballast maintenance end " + host;
+    }
     report.conditions.insert(report.conditions.end(), watched_.begin(), watched_.end());
     if (not_kept_) {
         report.conditions.push_back(*not_kept_);
@@ -46,7 +53,9 @@ NodeReport Node::report() const {
     const bool in_start = state_ == State::starting || state_ == State::recovering;
     if ((in_start || state_ == State::serving) && !health_.serving && !health_.reason.empty()) {
         report.code = health_.code;
-        report.reason = health_.reason;
+        report.reason = in_start && health_.code == "NOT_LISTENING"
+                            ? health_.reason + " yet, as usual during a start"
+                            : health_.reason;
     } else if (report.code.empty() && journal_.hold) {
         const auto hold = hold_finding();
         report.code = hold.code;

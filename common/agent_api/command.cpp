@@ -54,6 +54,19 @@ Result<void> parse_binary(const JsonView& view, Command& command) {
     return {};
 }
 
+Result<void> parse_stopped_for(const JsonView& view, Command& command) {
+    constexpr std::size_t kLongestPurpose = 128;
+    if (!view.has("stopped_for")) {
+        return {};
+    }
+    TRY(command.stopped_for, view.string("stopped_for"));
+    if (command.verb != Verb::stop || !is_line(*command.stopped_for, kLongestPurpose)) {
+        return fail(ErrorKind::invalid,
+                    "/stopped_for: expected one line of at most 128 bytes, with the verb stop");
+    }
+    return {};
+}
+
 Result<void> parse_force_after(const JsonView& view, Command& command) {
     if (!view.has("force_after_seconds")) {
         return {};
@@ -107,6 +120,9 @@ std::string to_json(const Command& command) {
     if (command.expires) {
         json["expires"] = to_rfc3339(*command.expires, true);
     }
+    if (command.stopped_for) {
+        json["stopped_for"] = *command.stopped_for;
+    }
     return ballast::to_json(json);
 }
 
@@ -115,7 +131,7 @@ Result<Command> parse_command(std::string_view json) {
     const JsonView view(root);
     TRY_VOID(
         view.only({"id", "verb", "reason", "expected_incarnation", "epoch", "force_after_seconds",
-                   "binary", "sha256", "expires", "allow_unavailable"}));
+                   "binary", "sha256", "expires", "allow_unavailable", "stopped_for"}));
     Command command;
     TRY(command.id, view.string("id"));
     if (!is_id(command.id)) {
@@ -150,6 +166,7 @@ Result<Command> parse_command(std::string_view json) {
     }
     TRY_VOID(parse_force_after(view, command));
     TRY_VOID(parse_binary(view, command));
+    TRY_VOID(parse_stopped_for(view, command));
     return command;
 }
 

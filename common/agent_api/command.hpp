@@ -42,6 +42,7 @@ struct Command {
     std::string sha256;                               // of the binary
     std::optional<WallTime> expires;  // reaching us later, in a buffer or by a detour, it is void
     bool allow_unavailable = false;   // of a restart: partitions may be unavailable meanwhile
+    std::optional<std::string> stopped_for = {};  // See stop_purpose.hpp. Only a stop has it.
 
     bool operator==(const Command&) const = default;
 };

@@ -220,6 +220,7 @@ void members(auto& json, VersionsOf& of) {
     json(of.role.c_str(), of.versions.program);
     json("java", of.versions.java);
     json.if_any("init_protocol", of.versions.init_protocol);
+    json.if_any("agent_sha256", of.versions.agent_sha256);
 }
 
 void members(auto& json, NodeReport& report) {
@@ -236,6 +237,7 @@ void members(auto& json, NodeReport& report) {
     json("next_step", report.next_step);
     json("since", report.since);
     json("intent", report.intent);
+    json.if_any("stopped_for", report.stopped_for);
     json("on_hold", report.on_hold);
     json("conditions", report.conditions);
     json("transitions", report.transitions);

@@ -135,7 +135,8 @@ struct Versions {
     std::string agent;
     std::string program;  // of Kafka or ZooKeeper
     std::string java;
-    std::optional<std::uint32_t> init_protocol;  // that the running ballast-init speaks
+    std::optional<std::uint32_t> init_protocol;    // that the running ballast-init speaks
+    std::optional<std::string> agent_sha256 = {};  // An older agent does not report it.
 };
 
 struct Symptoms;
@@ -206,6 +207,8 @@ struct NodeReport {
     std::optional<std::int64_t> recovery_epoch;
     std::optional<std::int64_t> recovery_offset;
     std::shared_ptr<const Symptoms> symptoms = {};  // An older agent has none.
+    // An older agent does not report it, so read it with stop_purpose().
+    std::optional<std::string> stopped_for = {};
 
     bool run_wanted() const { return intent != "stopped"; }
 };

@@ -95,6 +95,11 @@ bool cut_secret(std::string& line, const boost::regex& expression) {
         // "CredentialExpiredException: why" is what went wrong.
         const bool is_error = name.ends_with("Exception") || name.ends_with("Error");
         const auto value = found[0].second;
+        // Here it is the type of a Kafka request.
+        if (std::string_view(line.cbegin(), value).ends_with("RequestHeader(apiKey=")) {
+            from = value;
+            continue;
+        }
         if (!is_error && value != line.cend()) {
             line.erase(value, line.cend());
             line += SecretMask::kMasked;

@@ -35,6 +35,7 @@ struct AdminCluster {
         {};  // Its ID when the call began. Only the coordinator knows it.
     // By topic, where that operation has Kafka list the old and the new replicas together.
     std::map<std::string, std::int32_t> planned_factors = {};
+    std::map<std::string, std::string> maintenances = {};  // The unfinished ones' IDs, by host.
 };
 
 std::vector<BrokerAgent> broker_agents(const AdminCluster& cluster);

@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include "common/agent_api/stop_purpose.hpp"
+
 namespace ballast::coordinator {
 namespace {
 
@@ -53,6 +55,8 @@ void take_over(const agent_api::NodeReport& report, NodeView& node) {
     node.next_step = report.next_step;
     node.incarnation = report.incarnation;
     node.intent = report.intent;
+    node.stopped_for = agent_api::stop_purpose(report);
+    node.stores_stop_purpose = report.stopped_for.has_value();
     node.on_hold = report.on_hold.has_value();
     node.version = report.versions.program;
     node.rack = report.rack;

@@ -87,11 +87,22 @@ Json::Value maintenance_answer(const Operation& operation) {
     return maintenance_answer(operation.id, maintenance_status(operation));
 }
 
+Json::Value wait_for_operation(const Operation& other) {
+    auto message = other.work.kind == OperationKind::maintenance
+                       ? fmt::format("waiting for host {}, which is in maintenance ({})",
+                                     other.staged->goal.host, other.id)
+                       : other.id + " must end first";
+    if (is_stalled_maintenance(other)) {
+        message += ": " + maintenance_status(other).message;
+    }
+    return maintenance_answer("", {"waiting", message});
+}
+
 // The caller repeats its request while something is in the way that passes by itself.
-Result<Json::Value> wait_or_refuse(const Refusal& refusal) {
+Result<Json::Value> wait_or_refuse(const OperationBook& book, const Refusal& refusal) {
     const auto& error = refusal.error;
-    if (!refusal.operation.empty()) {
-        return maintenance_answer("", {"waiting", refusal.operation + " must end first"});
+    if (const auto* const other = book.find(refusal.operation)) {
+        return wait_for_operation(*other);
     }
     if (error.code == kCannotSpareYet || error.code == "NOT_KNOWN") {
         return maintenance_answer("", {"waiting", error.message});
@@ -114,18 +125,18 @@ net::awaitable<Result<Json::Value>> continue_maintenance(ApiParts& parts, std::s
 }
 
 net::awaitable<Result<Json::Value>> end_without_operation(ApiParts& parts, MaintenanceCall call) {
-    auto goal =
-        leftover_goal(*parts.view(), std::as_const(parts.operations).book(), call.host, call.nodes);
+    const auto& book = std::as_const(parts.operations).book();
+    auto goal = leftover_goal(*parts.view(), book, call.host, call.nodes);
     if (!goal && goal.error().code == "NOTHING_TO_DO") {
         co_return maintenance_answer("", {"ended", goal.error().message});
     }
     if (!goal) {
-        co_return wait_or_refuse({.error = goal.error(), .blockers = {}, .operation = {}});
+        co_return wait_or_refuse(book, {.error = goal.error(), .blockers = {}, .operation = {}});
     }
     CO_TRY_VOID(check_may_act(OperationKind::maintenance, *parts.view()));
     call.request.staged = plan_stages(OperationKind::maintenance, *std::move(goal));
     const auto begun = co_await parts.operations.begin(std::move(call.request));
-    co_return begun ? maintenance_answer(begun->operation) : wait_or_refuse(begun.error());
+    co_return begun ? maintenance_answer(begun->operation) : wait_or_refuse(book, begun.error());
 }
 
 net::awaitable<Result<Json::Value>> change_maintenance(ApiParts& parts, http::Request request,
@@ -139,7 +150,9 @@ net::awaitable<Result<Json::Value>> change_maintenance(ApiParts& parts, http::Re
         if (known == nullptr || !known->staged || known->staged->goal.host != call.host) {
             co_return fail(ErrorKind::not_found, "this host has no such maintenance");
         }
-        co_return maintenance_answer(*known);
+        if (call.ends || !is_queued_again(*known) || !is_over(known->state)) {
+            co_return maintenance_answer(*known);
+        }
     }
     if (const auto* const last = last_maintenance(book, call.host);
         last != nullptr && !is_over(last->state)) {
@@ -153,7 +166,7 @@ net::awaitable<Result<Json::Value>> change_maintenance(ApiParts& parts, http::Re
         }
         if (last->state == OperationState::cancelling ||
             (!call.ends && last->staged->goal.step == kMaintenanceEnds)) {
-            co_return maintenance_answer("", {"waiting", last->id + " must end first"});
+            co_return wait_for_operation(*last);
         }
         co_return co_await continue_maintenance(parts, last->id, call);
     }
@@ -162,11 +175,16 @@ net::awaitable<Result<Json::Value>> change_maintenance(ApiParts& parts, http::Re
     }
     // Unlike the gate, this costs nothing while several hosts wait for their turn.
     if (const auto* const other = book.obstacle_to(call.request)) {
-        co_return wait_or_refuse(refusal_by(*other));
+        co_return wait_for_operation(*other);
+    }
+    if (const auto view = parts.view()) {
+        if (const auto why = other_host_in_the_way(*view, book, call.host)) {
+            co_return maintenance_answer("", {"waiting", *why});
+        }
     }
     const auto begun =
         co_await begin_operation(parts, std::move(call.request), Asker::cluster, request.body);
-    co_return begun ? maintenance_answer(*begun) : wait_or_refuse(begun.error());
+    co_return begun ? maintenance_answer(*begun) : wait_or_refuse(book, begun.error());
 }
 
 template <bool is_host>

@@ -65,6 +65,9 @@ Result<agent_api::Command> checked_node_command(ApiParts& parts, Verb verb, cons
     auto command = agent_api::make_command(verb, reason);
     if (verb == Verb::stop) {
         TRY_VOID(reserve_stop(parts, *view, name));
+        if (node->stores_stop_purpose) {
+            command.stopped_for = "";
+        }
         if (!node->incarnation.empty()) {
             command.expected_incarnation = node->incarnation;
         }

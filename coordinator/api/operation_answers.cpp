@@ -168,7 +168,8 @@ Json::Value answer_with_children(const OperationBook& book, const Operation& ope
 
 Json::Value operation_answer(const Operation& operation, const Step& last_step, Moment moment) {
     const Step none;
-    const auto& step = is_in_foreground(operation) ? last_step : none;
+    const auto& step =
+        is_in_foreground(operation) || is_stalled_maintenance(operation) ? last_step : none;
     auto out = to_json_value(operation);
     for (const auto* member : {"number", "handover", "request_key", "request_digest",
                                "expected_seconds", "expected_left_seconds"}) {

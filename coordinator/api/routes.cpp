@@ -78,6 +78,7 @@ net::awaitable<Response> get_health(ApiParts& parts, Request request) {
         *view, now_of(parts),
         operation_health(parts.operations.book().active(), parts.operations.last_step()));
     answer["coordinator_version"] = parts.version;
+    answer["coordinator_sha256"] = parts.sha256;
     co_return http::json_response(answer);
 }
 

@@ -49,6 +49,7 @@ struct ApiParts : GateParts {
     // For a streaming connection to the agent of a member. Empty if there is no such member.
     std::function<std::optional<http::Endpoint>(const std::string& node)> agent_endpoint = {};
     tls::Context agent_context = {};
+    std::string sha256 = {};  // of the coordinator's program
     Usage usage = {};
 };
 

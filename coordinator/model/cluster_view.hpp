@@ -112,6 +112,8 @@ struct NodeView {
     enum class Sync : std::uint8_t { catching_up, in_sync, pushed_out };
     Sync sync = Sync::catching_up;
     std::optional<SteadyTime> caught_up = {};  // It was still catching up then.
+    std::string stopped_for = {};              // See agent_api::stop_purpose().
+    bool stores_stop_purpose = false;
 };
 
 // The ports that the voters have announced in the metadata log.
@@ -209,6 +211,8 @@ struct CoordinatorState {
     Deployment deployment = Deployment::local;
     bool awaits_acls = false;             // Kafka is not known to have all declared ACLs.
     std::set<std::int32_t> drained = {};  // the IDs of the brokers that should lead nothing
+    // The names of the hosts that may be switched off for a maintenance, by their nodes' names.
+    std::map<std::string, std::string> in_maintenance = {};
 };
 
 // What is known about a cluster whose brokers have no agents.

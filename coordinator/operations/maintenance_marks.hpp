@@ -1,11 +1,11 @@
-// The stored texts by which other code recognizes the maintenance of a host.
+// The stored values by which other code recognizes the state of a host's maintenance.
 #pragma once
 
 namespace ballast::coordinator {
 
 // Goal::step has this value once the end is requested.
 inline constexpr const char* kMaintenanceEnds = "end";
-// The agents store this, and the host's name, as the reason for the stop.
-inline constexpr const char* kMaintenanceReason = "maintenance of host ";
+// While its current stage waits with this code, other operations may run beside it.
+inline constexpr const char* kMaintenanceStalled = "MAINTENANCE_STALLED";
 
 }  // namespace ballast::coordinator

@@ -436,13 +436,8 @@ class Rollout {
         }
         step_.orders.clear();
         rollout_.is_undoing = false;
-        auto outcome = outcome_of_undo(operation_, attention_.stored_settings, is_undone);
-        const auto down = std::ranges::find_if(
-            members, [&](const Member& one) { return is_failing(now_.view, *one.seen); });
-        if (is_undone && down != members.end()) {
-            outcome += fmt::format("; {} is still down, and `ballast health` has the next step",
-                                   down->node->name);
-        }
+        const auto outcome = outcome_of_undo(operation_, attention_.stored_settings, is_undone) +
+                             (is_undone ? note_on_failing_node(operation_, now_.view) : "");
         finish(members, Turn::waiting);
         if (is_undone) {
             rollout_.overrides.clear();

@@ -29,6 +29,8 @@ bool has_left_overrides(const Operation& operation);
 agent_api::DynamicSettings undone_overrides(const SettingsRollout& rollout);
 std::string outcome_of_undo(const Operation& operation, const Attention::StoredSettings& stored,
                             bool is_undone);
+// Returns an addition to that text if a node in progress is still down.
+std::string note_on_failing_node(const Operation& operation, const ClusterView& view);
 // Asks the brokers' agents in turn to write the changes to the quorum, at most once a second.
 std::optional<Order> order_to_store(agent_api::DynamicSettings changes,
                                     Attention::StoredSettings& attention, const Situation& now);

@@ -9,6 +9,7 @@
 #include "common/base/text.hpp"
 #include "coordinator/operations/client_check.hpp"
 #include "coordinator/operations/kinds.hpp"
+#include "coordinator/operations/maintenance_marks.hpp"
 #include "coordinator/operations/next_document.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/failing_nodes.hpp"
@@ -177,10 +178,26 @@ bool has_subject_of(const Operation& operation, const OperationRequest& request)
 }
 
 bool is_in_foreground(const Operation& operation) {
-    return !is_over(operation.state) && !row_of(operation.work.kind).runs_in_background;
+    return !is_over(operation.state) && !row_of(operation.work.kind).runs_in_background &&
+           !is_stalled_maintenance(operation);
+}
+
+bool is_stalled_maintenance(const Operation& operation) {
+    const auto* const stage = operation.staged ? operation.staged->current() : nullptr;
+    return stage != nullptr && stage->code == kMaintenanceStalled && !is_over(operation.state);
 }
 
 Refusal refusal_by(const Operation& other) {
+    if (other.work.kind == OperationKind::maintenance && other.staged) {
+        auto told = refusal(
+            "OPERATION_ACTIVE",
+            fmt::format("host {0} is in maintenance ({1}), and other operations wait until it is "
+                        "back in service; run `ballast maintenance end {0}`, or if the host does "
+                        "not return, `ballast operations cancel {1}`",
+                        other.staged->goal.host, other.id));
+        told.operation = other.id;
+        return told;
+    }
     auto told = refusal(
         "OPERATION_ACTIVE",
         fmt::format(

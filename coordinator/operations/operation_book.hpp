@@ -43,6 +43,8 @@ struct OperationRequest {
 bool has_subject_of(const Operation& operation, const OperationRequest& request);
 // Whether it is unfinished and can block other operations.
 bool is_in_foreground(const Operation& operation);
+// Its nodes make no progress after their start, so it lets a repair run.
+bool is_stalled_maintenance(const Operation& operation);
 
 // Why an operation does not begin.
 struct Refusal {

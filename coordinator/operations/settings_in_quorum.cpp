@@ -8,6 +8,7 @@
 #include "coordinator/operations/new_settings.hpp"
 #include "coordinator/operations/operation_book.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/failing_nodes.hpp"
 
 namespace ballast::coordinator {
 
@@ -28,6 +29,17 @@ agent_api::DynamicSettings undone_overrides(const SettingsRollout& rollout) {
         }
     }
     return changes;
+}
+
+std::string note_on_failing_node(const Operation& operation, const ClusterView& view) {
+    for (const auto& node : operation.nodes) {
+        if (const auto* const seen = find_node(view, node.name);
+            node.turn == Turn::in_hand && seen != nullptr && is_failing(view, *seen)) {
+            return fmt::format("; {} is still down, and `ballast health` has the next step",
+                               node.name);
+        }
+    }
+    return {};
 }
 
 std::string outcome_of_undo(const Operation& operation, const Attention::StoredSettings& stored,

@@ -93,8 +93,9 @@ Result<StageRecord> read_stage(const JsonView& view) {
     TRY(stage.attempts, read_count(view, "attempts"));
     TRY(stage.operation, view.string("operation"));
     TRY(stage.items, view.strings("items"));
-    TRY(stage.code, view.string("code"));
-    TRY(stage.message, view.string("message"));
+    // The API leaves these two out.
+    TRY(stage.code, view.string_or("code", ""));
+    TRY(stage.message, view.string_or("message", ""));
     return stage;
 }
 

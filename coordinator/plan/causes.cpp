@@ -100,11 +100,8 @@ class CauseFinder {
             }
         }
         if (code.ends_with("_NO_SPARE") || code.ends_with("_NO_MAJORITY") ||
-            code == "EVIDENCE_DISAGREES") {
+            code == "EVIDENCE_DISAGREES" || code == "DEAD_BROKER_REPLICAS") {
             return of_all(finding.nodes);
-        }
-        if (code == "DEAD_BROKER_REPLICAS") {  // A notice names its node only in the message.
-            return of_node(finding.message.substr(0, finding.message.find(' ')));
         }
         if (code == "CONTROLLER_UNKNOWN" || code == "CONTROLLERS_SILENT" ||
             (code == "REASSIGNMENTS_UNKNOWN" && !view_.kafka.controller)) {

@@ -3,12 +3,15 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 #include "common/agent_api/symptoms.hpp"
 #include "common/document/controller_listeners.hpp"
 #include "common/document/protocol_version.hpp"
+#include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/stray_rules.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -149,6 +152,43 @@ std::vector<Blocker> controller_switch_blockers(const ClusterView& view,
     }
     check_announced(view, port, blockers);
     return blockers;
+}
+
+std::optional<document::Document> with_running_listeners(document::Document stored,
+                                                         const ClusterView& view) {
+    const auto listeners = [](auto& security) {
+        return std::tie(security.replication_tls, security.replication_port,
+                        security.replication_moves, security.controller_port,
+                        security.shares_listener_settings);
+    };
+    const auto strays = running_strays(view);
+    const document::Security* agreed = nullptr;
+    int members = 0;
+    int serving = 0;
+    for (const auto& node : view.nodes) {
+        if (has_zookeeper(stored) ? node.role != Role::kafka
+                                  : find_voter(view, node.id) == nullptr) {
+            continue;
+        }
+        ++members;
+        if (!is_serving_now(view, node)) {
+            continue;
+        }
+        const auto stray = std::ranges::find(strays, node.name, &StrayNode::name);
+        if (stray == strays.end() || !stray->runs ||
+            (agreed != nullptr && listeners(*agreed) != listeners(stray->runs->security))) {
+            return std::nullopt;
+        }
+        agreed = &stray->runs->security;
+        ++serving;
+    }
+    // During a switch, or after one that was cancelled, the stored port is still open.
+    if (agreed == nullptr || 2 * serving <= members || agreed->replication_moves ||
+        agreed->replication_port == stored.security.replication_port) {
+        return std::nullopt;
+    }
+    listeners(stored.security) = listeners(*agreed);
+    return stored;
 }
 
 }  // namespace ballast::coordinator

@@ -29,4 +29,10 @@ std::vector<Blocker> controller_switch_blockers(const ClusterView& view,
                                                 const document::Document& next,
                                                 const std::vector<std::string>& batch);
 
+// A stored configuration from before a switch names ports that the nodes have closed, and no step
+// leads from there. This returns it with the listeners that the voters, or with ZooKeeper the
+// brokers, really use. It returns nothing if they are the same, or if the nodes do not agree.
+std::optional<document::Document> with_running_listeners(document::Document stored,
+                                                         const ClusterView& view);
+
 }  // namespace ballast::coordinator

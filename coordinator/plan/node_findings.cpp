@@ -268,6 +268,13 @@ Finding finding_of_notice(const Notice& notice) {
     return finding;
 }
 
+bool is_outdated_notice(const ClusterView& view, const Finding& finding) {
+    const auto* const broker = finding.code == "DEAD_BROKER_REPLICAS" && !finding.nodes.empty()
+                                   ? find_node(view, finding.nodes.front())
+                                   : nullptr;
+    return broker != nullptr && is_registered(view.kafka, broker->id);
+}
+
 std::vector<Finding> find_node_symptoms(const ClusterView& view) {
     const auto damaged = find_damaged_copies(view);
     std::vector<Finding> findings;

@@ -12,5 +12,7 @@ namespace ballast::coordinator {
 std::vector<Finding> find_node_symptoms(const ClusterView& view);
 
 Finding finding_of_notice(const Notice& notice);
+// Whether it says that a broker is down which has returned since.
+bool is_outdated_notice(const ClusterView& view, const Finding& finding);
 
 }  // namespace ballast::coordinator

@@ -18,6 +18,7 @@
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/generations.hpp"
 #include "coordinator/plan/lost_majority.hpp"
+#include "coordinator/plan/maintenance_advice.hpp"
 #include "coordinator/plan/node_findings.hpp"
 #include "coordinator/plan/node_rule.hpp"
 #include "coordinator/plan/roll_plan.hpp"
@@ -466,6 +467,9 @@ Health judge(const ClusterView& view, const PlannedRestarts& planned) {
         }
     }
     std::ranges::transform(view.notices, std::back_inserter(found), finding_of_notice);
+    // A notice is refreshed less often than the view.
+    std::erase_if(found, [&](const Finding& finding) { return is_outdated_notice(view, finding); });
+    advise_on_maintenance(view, found);
     std::ranges::move(find_client_errors(view), std::back_inserter(found));
     excuse_planned(planned, found);
     Health health{

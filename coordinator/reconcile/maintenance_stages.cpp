@@ -5,12 +5,14 @@
 #include <algorithm>
 #include <ranges>
 
+#include "common/agent_api/stop_purpose.hpp"
 #include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/roles.hpp"
 #include "coordinator/operations/drained_brokers.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/maintenance_advice.hpp"
 #include "coordinator/plan/settled.hpp"
 #include "coordinator/reconcile/staged_kinds.hpp"
 
@@ -18,10 +20,11 @@ namespace ballast::coordinator {
 namespace {
 
 constexpr std::string_view kDrainLeadersStage = "drain-leaders";
-constexpr std::string_view kAwaitEndStage = "await-end";
-constexpr const char* kMaySwitchOff = "MAY_SWITCH_OFF";
+constexpr std::string_view kStartStage = "start";
+// Any Decision::remaining that can be measured is lower than this.
+constexpr std::int64_t kUnmeasured = INT64_MAX - 1;
+constexpr const char* kStartBlocked = "START_BLOCKED";
 constexpr const char* kNeverSpared = "NOT_SAFE";
-constexpr const char* kNodeStarted = "NODE_STARTED";
 
 bool is_ending(const Goal& goal) {
     return goal.step == kMaintenanceEnds;
@@ -37,8 +40,11 @@ std::vector<const NodeView*> own_nodes(const StageInput& input) {
     return nodes;
 }
 
-bool is_stopped_for_maintenance(const NodeView& node, const std::string& host) {
-    return node.intent == "stopped" && node.reason.ends_with(maintenance_reason(host));
+// How long a wait has gone without a new low of Decision::remaining.
+SteadyTime::duration time_without_progress(const StageInput& input, std::int64_t remaining) {
+    const auto& least = input.memory.least_remaining;
+    return least && remaining >= *least ? input.seen.now - input.memory.improved
+                                        : SteadyTime::duration{};
 }
 
 // This may also be that of an earlier maintenance, which a restore or a take-over has cut short.
@@ -54,7 +60,7 @@ const Operation* maintenance_drain(const OperationBook& book,
     return nullptr;
 }
 
-// Waiting is safe here, and the command has its own timeout.
+// The host may stay switched off for any time, and the command has its own timeout.
 Decision wait_patiently(std::string code, std::string message) {
     auto decision = Decision::wait(std::move(code), std::move(message));
     decision.is_patient = true;
@@ -103,6 +109,38 @@ Decision drain_leaders(const StageInput& input) {
                : begun;
 }
 
+// A drain that keeps causing its own obstacle must not be repeated for ever.
+bool may_queue_again(const StageInput& input) {
+    constexpr int kMostRepeats = 3;
+    int repeats = 0;
+    for (const auto& earlier : std::views::reverse(input.seen.book.all())) {
+        if (earlier.staged && earlier.staged->goal.host == input.goal.host &&
+            earlier.id != input.operation.id) {
+            if (!is_queued_again(earlier)) {
+                break;
+            }
+            ++repeats;
+        }
+    }
+    return repeats < kMostRepeats;
+}
+
+// What is in the way may need a repair, which this operation keeps out. The start begins again only
+// if it has stopped nothing yet.
+Decision wait_or_undo(const StageInput& input, const Blocker& why, bool is_first_stop) {
+    constexpr std::chrono::seconds kBlocked{30};
+    const auto remaining =
+        why.partitions.count == 0 ? kUnmeasured : static_cast<std::int64_t>(why.partitions.count);
+    if (time_without_progress(input, remaining) >= kBlocked) {
+        return Decision::fail(
+            is_first_stop && may_queue_again(input) ? kStartBlocked : kCannotSpareYet,
+            "it is undone, so that the cluster can be repaired: " + why.message);
+    }
+    auto decision = Decision::wait(why.code, why.message);
+    decision.remaining = remaining;
+    return decision;
+}
+
 template <bool of_brokers>
 Decision stop_own_nodes(const StageInput& input) {
     const auto& view = input.seen.view;
@@ -114,18 +152,26 @@ Decision stop_own_nodes(const StageInput& input) {
             continue;
         }
         if (!is_fresh(view, node->heard)) {
-            return wait_patiently("NODE_SILENT", describe_silence(view, *node));
+            // Once a node may have stopped, a cancel could not start it without its agent.
+            const Blocker silence{.code = "NODE_SILENT", .message = describe_silence(view, *node)};
+            return of_brokers && node->intent == "running" &&
+                           input.memory.outcome_of(kStopForMaintenance) == nullptr
+                       ? wait_or_undo(input, silence, false)
+                       : Decision::wait(silence.code, silence.message);
         }
         if (node->intent != "stopped") {
             if (const auto why = blocker_of_stop(view, node->name, input.goal.allow_unavailable)) {
                 return why->code == kNeverSpared ? Decision::halt(why->code, why->message)
-                                                 : wait_patiently(why->code, why->message);
+                                                 : wait_or_undo(input, *why, of_brokers);
+            }
+            if (const auto why = other_host_in_the_way(view, input.seen.book, input.goal.host)) {
+                return wait_or_undo(input, {.code = kCannotSpareYet, .message = *why}, of_brokers);
             }
             return perform(input, {.name = kStopForMaintenance, .nodes = {node->name}},
                            "stopping " + node->name);
         }
         if (!node->incarnation.empty()) {
-            return wait_patiently("STAGE_RUNS", node->name + " is shutting down");
+            return Decision::wait("STAGE_RUNS", node->name + " is shutting down");
         }
     }
     return Decision::done();
@@ -158,36 +204,82 @@ Decision request_starts(const StageInput& input) {
                    "starting " + join(input.goal.nodes, ", "));
 }
 
+bool is_back(const ClusterView& view, const NodeView& node) {
+    const auto* const voter = runs_kafka(node.role) ? find_voter(view, node.id) : nullptr;
+    return all_serve(view, {node.name}) && (voter == nullptr || voter->follows);
+}
+
+// The maintenance holds the cluster only while `remaining` falls. After that it keeps waiting, but
+// lets other operations run, because one of them may be the repair that it waits for.
+Decision wait_while_improving(const StageInput& input, Decision decision, std::int64_t remaining,
+                              const Stall& stall) {
+    const std::chrono::seconds patience{stall.is_explained ? 10 : 60};
+    const bool was_stalled = input.stage.code == kMaintenanceStalled;
+    if (time_without_progress(input, remaining) >= patience ||
+        (was_stalled && remaining >= input.memory.least_remaining.value_or(remaining))) {
+        decision = wait_patiently(
+            kMaintenanceStalled,
+            fmt::format("{}. Other operations may run meanwhile; `ballast operations cancel {}` "
+                        "stops this wait and leaves the nodes running",
+                        stall.message, input.operation.id));
+    }
+    decision.remaining = remaining;
+    return decision;
+}
+
+// Each node that does not serve counts for more than all logs and partitions.
+constexpr std::int64_t kRemainingPerNode = std::int64_t{1} << 40U;
+
 // A report from before this stage may also be from before the stop.
 Decision await_in_sync(const StageInput& input) {
     const auto& view = input.seen.view;
+    const auto wait = [&](const char* code, const std::string& message) {
+        return wait_while_improving(input, Decision::wait(code, message), kUnmeasured,
+                                    {message + "; run `ballast health`"});
+    };
+    auto done = Decision::done();
+    std::vector<const NodeView*> starting;
+    const NodeView* broker = nullptr;
+    std::int64_t remaining = 0;
     for (const auto* const node : own_nodes(input)) {
         if (!is_fresh(view, node->heard) || *node->heard <= input.memory.began) {
-            return Decision::wait("NODE_SILENT", "waiting for a report from " + node->name);
+            return wait("NODE_SILENT", "waiting for a report from " + node->name);
+        }
+        if (node->stopped_for == agent_api::kForQuorumRecovery) {
+            return wait("NODES_START", node->name + " is stopped for the recovery of the quorum");
         }
         if (node->intent == "stopped") {
-            continue;  // Somebody else has stopped it.
-        }
-        const auto* const voter = runs_kafka(node->role) ? find_voter(view, node->id) : nullptr;
-        if (!all_serve(view, {node->name}) || (voter != nullptr && !voter->follows)) {
-            auto decision = Decision::wait(
-                "NODES_START", fmt::format("{} is {}{}", node->name, node->state,
-                                           node->reason.empty() ? "" : ": " + node->reason));
-            decision.is_patient = node->state == "RECOVERING";
-            return decision;
-        }
-        if (node->role != Role::kafka) {
-            continue;
-        }
-        if (!has_fresh_metadata(view) || view.kafka.taken <= input.memory.began) {
-            return Decision::wait("NOT_KNOWN", "waiting for Kafka's metadata");
-        }
-        if (const auto behind = catching_up(view.kafka.partitions, node->id); behind.count > 0) {
-            return wait_patiently(
-                "CATCHING_UP", fmt::format("{} is catching up on {}", node->name, words(behind)));
+            done.items.push_back(fmt::format(
+                "{0} stays stopped, because this maintenance did not stop it; `ballast node start "
+                "{0}` starts it",
+                node->name));
+        } else if (!is_back(view, *node)) {
+            starting.push_back(node);
+            remaining += kRemainingPerNode - node->recovered;
+        } else if (node->role == Role::kafka) {
+            broker = node;
         }
     }
-    return Decision::done();
+    if (!starting.empty()) {
+        const auto held = std::ranges::find(starting, "HELD", &NodeView::state);
+        const auto& node = held == starting.end() ? *starting.front() : **held;
+        const auto message = fmt::format("{} is {}{}", node.name, node.state,
+                                         node.reason.empty() ? "" : ": " + node.reason);
+        return wait_while_improving(input, Decision::wait("NODES_START", message), remaining,
+                                    explain_not_serving(node));
+    }
+    if (broker == nullptr) {
+        return done;
+    }
+    if (!has_fresh_metadata(view) || view.kafka.taken <= input.memory.began) {
+        return wait("NOT_KNOWN", "waiting for Kafka's metadata");
+    }
+    const auto behind = catching_up(view.kafka.partitions, broker->id);
+    const auto message = fmt::format("{} is catching up on {}", broker->name, words(behind));
+    return behind.count == 0 ? done
+                             : wait_while_improving(input, Decision::wait("CATCHING_UP", message),
+                                                    static_cast<std::int64_t>(behind.count),
+                                                    explain_out_of_sync(view, *broker));
 }
 
 Decision request_drain_end(const StageInput& input) {
@@ -241,8 +333,49 @@ Decision return_leadership(const StageInput& input) {
 
 }  // namespace
 
-std::string maintenance_reason(const std::string& host) {
-    return kMaintenanceReason + host;
+std::optional<std::string> other_host_in_the_way(const ClusterView& view, const OperationBook& book,
+                                                 const std::string& host) {
+    for (const auto& other : book.all()) {
+        if (other.work.kind != OperationKind::maintenance || is_over(other.state) ||
+            other.staged->goal.host == host) {
+            continue;
+        }
+        const auto is_away = [&](const std::string& name) {
+            const auto* const node = find_node(view, name);
+            if (node == nullptr || (node->intent == "stopped" && node->stopped_for.empty())) {
+                return false;
+            }
+            // Without a known fault, a large partition may still be catching up.
+            return !is_back(view, *node) ||
+                   (node->role == Role::kafka &&
+                    catching_up(view.kafka.partitions, node->id).count > 0 &&
+                    !explain_out_of_sync(view, *node).is_explained);
+        };
+        if (std::ranges::any_of(other.staged->goal.nodes, is_away)) {
+            return fmt::format("waiting for host {}, which is in maintenance ({}): {}",
+                               other.staged->goal.host, other.id,
+                               maintenance_status(other).message);
+        }
+    }
+    return std::nullopt;
+}
+
+bool is_queued_again(const Operation& operation) {
+    return operation.code == kStartBlocked;
+}
+
+// Once the host may be switched off, that can happen at any moment, so its nodes stay stopped.
+std::string cancel_consequence(const Staged& staged) {
+    const auto* const released = staged.find(kAwaitEndStage);
+    const auto* const started = staged.find(kStartStage);
+    if (released == nullptr || started == nullptr || released->attempts == 0) {
+        return "the drain ends, and the nodes that the maintenance has stopped start again";
+    }
+    return started->state == StageState::done
+               ? fmt::format("the drain ends, and the nodes of host {} keep running",
+                             staged.goal.host)
+               : fmt::format("the stopped nodes ({}) stay so until `ballast maintenance end {}`",
+                             join(staged.goal.nodes, ", "), staged.goal.host);
 }
 
 Result<Goal> maintenance_goal(const ClusterView& view, const std::string& host,
@@ -270,8 +403,8 @@ Result<Goal> leftover_goal(const ClusterView& view, const OperationBook& book,
         if (node != nullptr && !is_fresh(view, node->heard)) {
             return fail(ErrorKind::refused, describe_silence(view, *node), kCannotSpareYet);
         }
-        has_leftovers =
-            has_leftovers || (node != nullptr && is_stopped_for_maintenance(*node, host));
+        has_leftovers = has_leftovers ||
+                        (node != nullptr && node->stopped_for == agent_api::for_maintenance(host));
     }
     if (!has_leftovers) {
         return fail(ErrorKind::refused, fmt::format("host {} is not in maintenance", host),
@@ -285,23 +418,18 @@ std::vector<Stage> maintenance_stages(const Goal& /*goal*/) {
             {"stop-broker", "stop the broker", stop_own_nodes<true>},
             {"stop-quorum", "stop the controller or ZooKeeper server", stop_own_nodes<false>},
             {kAwaitEndStage, "wait for the end of the maintenance", await_end},
-            {"start", "start the nodes", request_starts},
+            {kStartStage, "start the nodes", request_starts},
             {"catch-up", "wait until the nodes are in sync", await_in_sync},
             {"return-leaders", "return the leadership", return_leadership}};
 }
 
-// Once the host may be switched off, that can happen at any moment, so its nodes stay stopped.
 Decision cancel_maintenance(const StageInput& input) {
     const bool was_released = input.operation.staged->find(kAwaitEndStage)->attempts > 0;
     if (auto ended = request_drain_end(input); !ended.is_done()) {
         return ended;
     }
-    if (!was_released) {
-        return request_starts(input);
-    }
-    return Decision::done(
-        fmt::format("nodes that are still stopped stay so until `ballast maintenance end {}`",
-                    input.goal.host));
+    return was_released ? Decision::done(cancel_consequence(*input.operation.staged))
+                        : request_starts(input);
 }
 
 void repeat_maintenance(Operation& operation, const MaintenanceRepeat& repeat, WallTime now) {
@@ -323,62 +451,6 @@ void repeat_maintenance(Operation& operation, const MaintenanceRepeat& repeat, W
         stage->code.clear();
         stage->message.clear();
     }
-}
-
-const Operation* last_maintenance(const OperationBook& book, const std::string& host) {
-    for (const auto& operation : std::views::reverse(book.all())) {
-        if (operation.work.kind == OperationKind::maintenance &&
-            operation.staged->goal.host == host) {
-            return &operation;
-        }
-    }
-    return nullptr;
-}
-
-MaintenanceStatus maintenance_status(const Operation& operation) {
-    const auto& goal = operation.staged->goal;
-    const auto* const stage = operation.staged->current();
-    if (stage == nullptr) {
-        const auto& warnings = operation.staged->stages.back().items;
-        return {"ended", fmt::format("the maintenance of host {} has ended{}", goal.host,
-                                     warnings.empty() ? "" : "; warning: " + warnings.front())};
-    }
-    if (operation.state != OperationState::running) {
-        return {
-            "failed",
-            fmt::format("{} is {}: {}; `ballast maintenance end {}` returns the host to service",
-                        operation.id, to_lower(to_string(operation.state)), operation.message,
-                        goal.host)};
-    }
-    if (is_ending(goal)) {
-        return {"starting", stage->name == kAwaitEndStage ? "" : stage->message};
-    }
-    return {stage->code == kMaySwitchOff  ? "ready"
-            : stage->code == kNodeStarted ? "failed"
-                                          : "stopping",
-            stage->message};
-}
-
-std::vector<Notice> maintenance_notices(const OperationBook& book, WallTime now) {
-    constexpr std::chrono::hours kUsualMaintenance{2};
-    std::vector<Notice> notices;
-    for (const auto& operation : book.all()) {
-        if (operation.work.kind != OperationKind::maintenance || is_over(operation.state)) {
-            continue;
-        }
-        const auto& host = operation.staged->goal.host;
-        notices.push_back(
-            {.code = "HOST_IN_MAINTENANCE",
-             .message =
-                 fmt::format("host {} has been in maintenance since {} ({}, by {}), and other "
-                             "operations wait",
-                             host, to_rfc3339(operation.created), operation.id, operation.by),
-             .next_step = fmt::format("run `ballast maintenance end {}`; if the host does not "
-                                      "return, run `ballast operations cancel {}`",
-                                      host, operation.id),
-             .degrades = now - operation.created >= kUsualMaintenance});
-    }
-    return notices;
 }
 
 }  // namespace ballast::coordinator

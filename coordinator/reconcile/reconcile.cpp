@@ -138,6 +138,12 @@ std::optional<Action> carry_on(Operation& operation, StageRecord& stage, Decisio
     if (decision.is_patient) {
         memory.progressed = seen.now;
     }
+    if (!decision.remaining) {
+        memory.least_remaining.reset();
+    } else if (*decision.remaining < memory.least_remaining.value_or(INT64_MAX)) {
+        memory.least_remaining = decision.remaining;
+        memory.progressed = memory.improved = seen.now;
+    }
     if (decision.verb == Verb::wait &&
         seen.now - memory.progressed >= operation.progress_deadline) {
         decision = Decision::halt(kNoProgress, std::move(decision.message));

@@ -124,7 +124,10 @@ Decision restore_recovered_votes(const StageInput& input) {
             "run `ballast scale controllers {}` to finish the move to dedicated controllers",
             document.controllers.replicas));
     }
-    if (decision.is_done() && !left.empty()) {
+    left.emplace_back(
+        "restart transactional producers that fail, and the clients of a topic whose lost "
+        "partitions you add again");
+    if (decision.is_done()) {
         decision.message = join(left, "; then ");
     }
     return decision;

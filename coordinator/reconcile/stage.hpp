@@ -46,6 +46,9 @@ struct StageMemory {
     SteadyTime began{};
     SteadyTime progressed{};
     std::map<std::string_view, Outcome> outcomes = {};
+    // These are the lowest Decision::remaining so far, and when that was first reached.
+    std::optional<std::int64_t> least_remaining = {};
+    SteadyTime improved{};
 
     const Outcome* outcome_of(std::string_view action) const;
 };
@@ -80,6 +83,8 @@ struct Decision {
     // With `done`, a later stage may change this replica order. It returns when the operation
     // rests.
     std::optional<PartitionMove> reorder = {};
+    // With `wait`, this measures what is left to wait for. A new low counts as progress.
+    std::optional<std::int64_t> remaining = {};
 
     bool is_done() const { return verb == Verb::done; }
 

@@ -28,6 +28,8 @@ constexpr std::array kNotState{// Kafka data, and what earlier commands set asid
                                "nodes/*/config", "nodes/*/environment.json", "nodes/*/rack.json",
                                "nodes/*/installed-java", "nodes/*/pki/replication.password",
                                "coordinator/declarations.*",
+                               // It describes the programs of this host.
+                               "coordinator/newest-version",
                                // Dashboard sessions, which must stay ended once they have ended.
                                "coordinator/sessions.json",
                                // The journal, which is exported instead.

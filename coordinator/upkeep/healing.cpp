@@ -51,6 +51,22 @@ std::string healing_objection(const ClusterView& view, const NodeView& dead,
     return {};
 }
 
+std::string advice_for_dead(const ClusterView& view, const NodeView& dead) {
+    const auto& table = view.kafka.partitions;
+    const auto broker = table.find_broker(dead.id);
+    const auto brokers = nodes_of(view, Role::kafka).size();
+    for (std::size_t place = 0; broker && place < table.partitions(); ++place) {
+        if (const auto replicas = table.replicas(place);
+            replicas.size() >= brokers && std::ranges::count(replicas, *broker) > 0) {
+            return fmt::format(
+                "if it will not come back, replace its host or disk and run `ballast node replace "
+                "{}`; no other broker can take its replica of {}",
+                dead.name, table.name(place));
+        }
+    }
+    return fmt::format("if it will not come back, run `ballast rebalance --leave {}`", dead.name);
+}
+
 // The last operation that re-replicated this broker's partitions during its present absence.
 const Operation* last_healing(const OperationBook& book, const OperationRequest& request,
                               WallTime since) {
@@ -105,11 +121,10 @@ HealingStep decide_healing(HealingWatch& watch, const ClusterView& view, const O
         } else if (after) {
             step.request = std::move(request);
         }
-        step.notices.push_back(
-            {.code = "DEAD_BROKER_REPLICAS",
-             .message = std::move(message),
-             .next_step = fmt::format(
-                 "if it will not come back, run `ballast rebalance --leave {}`", node->name)});
+        step.notices.push_back({.code = "DEAD_BROKER_REPLICAS",
+                                .message = std::move(message),
+                                .next_step = advice_for_dead(view, *node),
+                                .nodes = {node->name}});
     }
     return step;
 }

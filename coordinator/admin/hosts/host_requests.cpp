@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "common/base/bytes.hpp"
+#include "common/base/program_checksum.hpp"
 #include "common/base/text.hpp"
 #include "common/base/version.hpp"
 #include "common/cluster/replication_password.hpp"
@@ -20,6 +21,7 @@
 #include "coordinator/platform/hosts/host_certificates.hpp"
 #include "coordinator/platform/hosts/host_nodes.hpp"
 #include "coordinator/platform/hosts/host_placement.hpp"
+#include "coordinator/state/newest_version.hpp"
 
 namespace ballast {
 namespace {
@@ -216,7 +218,23 @@ Result<Json::Value> assignment_of(const AdminCluster& cluster, const JoinedHost&
 }
 
 std::filesystem::path update_request_file(const ClusterFolder& folder) {
-    return folder.coordinator().run() / "update-to";
+    return folder.coordinator().run() / "update-request.json";
+}
+
+// A request expires, so that a package which is installed much later restarts nothing.
+void add_update_request(const ClusterFolder& folder, Json::Value& pull) {
+    constexpr std::chrono::minutes kUpdateLifetime{5};
+    const auto stored = parse_json(read_file(update_request_file(folder)).value_or(""))
+                            .value_or(Json::Value(Json::objectValue));
+    const JsonView view(stored);
+    const auto at = parse_rfc3339(view.string("at").value_or(""));
+    pull["update_to"] = "";
+    if (at && std::chrono::abs(SystemClock().wall() - *at) < kUpdateLifetime) {
+        pull["update_to"] = view.string("version").value_or("");
+        pull["update_id"] = view.string("id").value_or("");
+        pull["allow_downgrade"] = view.boolean_or("allow_downgrade", false).value_or(false);
+        pull["coordinator_sha256"] = own_checksum();
+    }
 }
 
 bool forget_removed_nodes(JoinedHost& host) {
@@ -352,7 +370,7 @@ Result<AdminAnswer> pull_assignment(const AdminCluster& cluster, const AdminRequ
     out["version"] = version;
     out["interval_ms"] =
         Json::UInt64{std::max(kLeastIntervalMs, cluster.nodes.size() * kMsPerNode)};
-    out["update_to"] = read_file(update_request_file(folder)).value_or("");
+    add_update_request(folder, out);
     out["coordinator_version"] = std::string(ballast::version());
     if (version != known) {
         TRY(out["assignment"], assignment_of(cluster, host));
@@ -365,7 +383,8 @@ Result<AdminAnswer> pull_assignment(const AdminCluster& cluster, const AdminRequ
 Result<AdminAnswer> request_update(const AdminCluster& cluster, const AdminRequest& request) {
     constexpr std::size_t kLongestVersion = 64;
     const JsonView view(request.body);
-    TRY_VOID(view.only({"version"}));
+    TRY_VOID(view.only({"version", "allow_downgrade"}));
+    TRY(const bool allows_downgrade, view.boolean_or("allow_downgrade", false));
     TRY(const auto wanted, view.string("version"));
     if (wanted.empty() || wanted.size() > kLongestVersion ||
         !std::ranges::all_of(wanted, [](unsigned char c) {
@@ -374,10 +393,21 @@ Result<AdminAnswer> request_update(const AdminCluster& cluster, const AdminReque
         return fail(ErrorKind::invalid, "/version: must be a version such as 0.3.0");
     }
     TRY_VOID(check_runs_on_hosts(cluster.folder));
-    TRY(const bool is_new,
-        update_file_durably(update_request_file(cluster.folder), wanted, kPrivateFile));
-    return AdminAnswer{.body = request.body,
-                       .event = is_new ? "asked the hosts to run Ballast " + wanted : ""};
+    if (!allows_downgrade && is_newer_version(version(), wanted)) {
+        return fail(ErrorKind::refused,
+                    fmt::format("the coordinator runs Ballast {}, which is newer than {}; set "
+                                "/allow_downgrade to true to go back on purpose",
+                                version(), wanted),
+                    "DOWNGRADE_REFUSED");
+    }
+    auto stored = request.body;
+    stored["id"] = new_request_id();
+    stored["at"] = to_rfc3339(SystemClock().wall());
+    TRY_VOID(
+        write_file_durably(update_request_file(cluster.folder), to_json(stored), kPrivateFile));
+    std::error_code ignored;  // After a downgrade to 0.3.0, its request would be obeyed again.
+    std::filesystem::remove(cluster.folder.coordinator().run() / "update-to", ignored);
+    return AdminAnswer{.body = request.body, .event = "asked the hosts to run Ballast " + wanted};
 }
 
 Result<AdminAnswer> sign_for_host(const AdminCluster& cluster, const AdminRequest& request) {

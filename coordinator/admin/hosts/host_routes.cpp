@@ -53,7 +53,12 @@ Result<AdminAnswer> list_hosts(const AdminCluster& cluster, const AdminRequest& 
     Json::Value out;
     out["hosts"] = Json::arrayValue;
     for (const auto& host : hosts) {
-        out["hosts"].append(host_entry(host, members))["problem"] = problem_of(host, trusted);
+        auto& entry = out["hosts"].append(host_entry(host, members));
+        entry["problem"] = problem_of(host, trusted);
+        if (const auto open = cluster.maintenances.find(host.name);
+            open != cluster.maintenances.end()) {
+            entry["maintenance"] = open->second;
+        }
     }
     bool all_joined = true;
     for (const auto& node : members.nodes) {
@@ -143,10 +148,11 @@ std::vector<AdminRoute> host_routes() {
         }
         route.needs_coordinator_state = true;
     }
-    routes.push_back(admin_route("POST", "/v1/update", request_update, "requestUpdate",
-                                 "Asks each host that has this version of Ballast installed to "
-                                 "restart its host service and its coordinator",
-                                 "UpdateRequest", "UpdateRequest"));
+    routes.push_back(
+        admin_route("POST", "/v1/update", request_update, "requestUpdate",
+                    "Asks each host that has this version of Ballast installed to "
+                    "restart its host service and its coordinator, if they run other programs",
+                    "UpdateRequest", "UpdateRequest"));
     routes.back().needs_coordinator_state = true;
     return routes;
 }

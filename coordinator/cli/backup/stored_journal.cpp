@@ -59,7 +59,7 @@ Result<RestoredJournal> without_unfinished_operations(const std::string& journal
     RestoredJournal restored;
     for (auto& operation : kept.operations) {
         // The nodes tell whether a drain has ended since.
-        if (is_in_foreground(operation)) {
+        if (is_in_foreground(operation) || is_stalled_maintenance(operation)) {
             const std::string why = "it was unfinished in the backup that was restored";
             coordinator::apply(operation, coordinator::OperationEvent::cancel, at, why);
             coordinator::apply(operation, coordinator::OperationEvent::idle, at, why);

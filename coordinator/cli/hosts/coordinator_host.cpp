@@ -160,15 +160,26 @@ Result<void> start_as_coordinator(const JoinOutcome& site, JoinedHost host, Mach
     });
 }
 
+std::vector<std::filesystem::path> installed_homes() {
+    std::vector<std::filesystem::path> found;
+    if (const auto parent = choose_home("", {}, "")) {
+        std::error_code absent;
+        found.assign(std::filesystem::directory_iterator(*parent, absent), {});
+    }
+    std::erase_if(found, [](const auto& home) { return !is_present(home / "machine.json"); });
+    std::ranges::sort(found);
+    return found;
+}
+
 Result<std::filesystem::path> find_home(const std::string& cluster,
                                         const std::filesystem::path& dir) {
     TRY(const auto home, choose_home(cluster, dir, ""));
-    std::vector<std::filesystem::path> found{home};
-    if (std::error_code absent; cluster.empty() && dir.empty()) {
-        found.assign(std::filesystem::directory_iterator(home, absent), {});
+    std::vector<std::filesystem::path> found;
+    if (cluster.empty() && dir.empty()) {
+        found = installed_homes();
+    } else if (is_present(home / "machine.json")) {
+        found = {home};
     }
-    std::erase_if(found,
-                  [](const auto& candidate) { return !is_present(candidate / "machine.json"); });
     if (found.size() > 1) {
         return fail(ErrorKind::invalid,
                     "several clusters are installed on this host; select one with --name");

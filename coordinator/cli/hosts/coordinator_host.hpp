@@ -18,6 +18,9 @@ Result<JoinOutcome> init_cluster(const document::Document& document, const JoinO
 // operate the cluster.
 Result<void> start_as_coordinator(const JoinOutcome& site, JoinedHost host, MachineRecord record);
 
+// Returns the cluster directories in the default place, by name. Only root gets any.
+std::vector<std::filesystem::path> installed_homes();
+
 // Returns the cluster directory of this host from --dir or --name, or the only one. Errors:
 // not_found, invalid.
 Result<std::filesystem::path> find_home(const std::string& cluster,

@@ -4,6 +4,7 @@
 
 #include "common/base/files.hpp"
 #include "common/base/plural.hpp"
+#include "common/base/program_checksum.hpp"
 #include "common/base/text.hpp"
 #include "common/base/version.hpp"
 #include "coordinator/cli/client/admin_call.hpp"
@@ -16,6 +17,7 @@
 #include "coordinator/cli/output/table.hpp"
 #include "coordinator/cli/security/password_command.hpp"
 #include "coordinator/platform/hosts/machine_units.hpp"
+#include "coordinator/state/newest_version.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -33,6 +35,14 @@ std::string last_contact_of(const Json::Value& host) {
     }
     const auto ago = std::chrono::duration_cast<std::chrono::seconds>(SystemClock().wall() - *then);
     return format_duration(std::max(ago, std::chrono::seconds(0))) + " ago";
+}
+
+std::string remark_on(const Json::Value& host) {
+    auto problem = host["problem"].asString();
+    return host.isMember("maintenance")
+               ? fmt::format("in maintenance ({}){}{}", host["maintenance"].asString(),
+                             problem.empty() ? "" : "; ", problem)
+               : problem;
 }
 
 std::string hosts_page(const Json::Value& answer, const Terminal& terminal) {
@@ -59,7 +69,7 @@ std::string hosts_page(const Json::Value& answer, const Terminal& terminal) {
                         : host["ballast"]["installed"].asString()},
                    {listed(host, "kafka_versions")},
                    {host["java_version"].asInt() == 0 ? "-" : host["java_version"].asString()},
-                   {host["problem"].asString(), Colour::red}});
+                   {remark_on(host), host.isMember("maintenance") ? Colour::yellow : Colour::red}});
     }
     if (const int missing = answer["missing_hosts"].asInt(); missing > 0) {
         return table.render(terminal) +
@@ -119,7 +129,10 @@ Result<void> serve_host(const std::filesystem::path& dir, Terminal& terminal) {
     TRY(const auto site, enter_installed_host(folder.root));
     const HostServiceFiles files(folder.root);
     TRY(const auto lock, FileLock::take(files.lock()));
-    (void)write_file_durably(files.version(), version(), kPrivateFile);  // The disk may be full.
+    // The disk may be full.
+    (void)write_file_durably(files.checksum(), own_checksum(), kPrivateFile);
+    (void)write_file_durably(files.version(), version(), kPrivateFile);
+    (void)remember_version(folder, VersionRecord::host_service);
     InterruptWait interrupt;
     SystemProcesses processes;
     HostNodeControl nodes(folder, site.user, site.with_systemd, processes);
@@ -153,7 +166,8 @@ std::vector<CommandSpec> host_rows() {
          .run = run_hosts_list,
          .summary = "List the hosts with their nodes and software",
          .text = "Shows when each host last contacted the coordinator, which Kafka and Java "
-                 "versions it has, and any problem that it reports. Hosts that have nodes but have "
+                 "versions it has, its maintenance, and any problem that it reports. Hosts that "
+                 "have nodes but have "
                  "not joined are listed by address.",
          .options = {output({"table", "json", "yaml"})},
          .examples = {{"ballast hosts list", "List the hosts"}},

@@ -1,9 +1,11 @@
 #include "coordinator/cli/hosts/host_programs.hpp"
 
+#include <fmt/format.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
-#include "common/base/bytes.hpp"
 #include "common/base/files.hpp"
+#include "common/base/program_checksum.hpp"
 #include "common/base/text.hpp"
 #include "common/base/version.hpp"
 #include "coordinator/cli/hosts/coordinator_host.hpp"
@@ -11,6 +13,7 @@
 #include "coordinator/cli/hosts/host_setup.hpp"
 #include "coordinator/platform/hosts/machine_units.hpp"
 #include "coordinator/platform/local/program_folder.hpp"
+#include "coordinator/state/newest_version.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -68,34 +71,62 @@ Result<void> restart_host_service(const JoinOutcome& site) {
     return start_host_service(site);
 }
 
+Result<bool> take_update_order(const UpdateOrder& order, const std::string& installed,
+                               const ClusterFolder& home) {
+    const auto obeyed = HostServiceFiles(home.root).obeyed_update();
+    if (order.id.empty() || order.version != installed || read_file(obeyed) == order.id) {
+        return false;
+    }
+    if (order.allows_downgrade) {
+        TRY_VOID(accept_downgrade(home, installed));
+    } else if (const auto newest = newest_version(home); is_newer_version(newest, installed)) {
+        return fail(ErrorKind::refused,
+                    fmt::format("Ballast {} has run here; to go back on purpose, run `ballast "
+                                "update --allow-downgrade`",
+                                newest));
+    }
+    TRY_VOID(write_file_durably(obeyed, order.id, kPrivateFile));
+    return true;
+}
+
+// A package gives all its files one time, so the inodes and the times of change are compared.
 const HostPrograms& OwnPrograms::look() {
-    constexpr std::size_t kLargestAgent = std::size_t{1} << 30U;
-    const auto agent = program_folder() / "ballast-agent";
-    std::error_code error;
-    const auto changed = std::filesystem::last_write_time(agent, error);
-    const auto size = std::filesystem::file_size(agent, error);
+    const auto folder = program_folder();
     programs_.running = version();
-    if (!error && (changed != changed_ || size != size_)) {
-        changed_ = changed;
-        size_ = size;
-        programs_.agent = agent;
-        programs_.installed = version_of_agent(agent);
-        programs_.agent_sha256 = sha256_hex(read_file(agent, kLargestAgent).value_or(""));
+    std::string files;
+    for (const auto* const name : {"ballast", "ballast-agent", "ballast-coordinator"}) {
+        if (struct stat status{}; ::stat((folder / name).c_str(), &status) == 0) {
+            files += fmt::format("{} {} {} {}.{}\n", name, status.st_ino, status.st_size,
+                                 status.st_ctim.tv_sec, status.st_ctim.tv_nsec);
+        }
+    }
+    if (std::exchange(files_, files) != files && is_present(folder / "ballast-agent")) {
+        programs_.agent = folder / "ballast-agent";
+        programs_.installed = version_of_agent(programs_.agent);
+        programs_.agent_sha256 = program_checksum(programs_.agent);
+        programs_.coordinator_sha256 = program_checksum(folder / "ballast-coordinator");
+        programs_.is_service_outdated = program_checksum(folder / "ballast") != own_checksum();
     }
     return programs_;
 }
 
-Result<void> OwnPrograms::follow(const std::string& update_to,
-                                 const std::string& coordinator_version, const JoinOutcome& site) {
-    if (update_to.empty() || update_to != programs_.installed ||
-        std::exchange(restarted_for_, update_to) == update_to) {
+Result<void> OwnPrograms::follow(const UpdateOrder& order, const JoinOutcome& site) {
+    if (order.id == failed_) {
+        return {};
+    }
+    const auto obeys = take_update_order(order, look().installed, {site.home});
+    if (!obeys) {
+        failed_ = order.id;
+        return std::unexpected(obeys.error());
+    }
+    if (!*obeys) {
         return {};
     }
     TRY(const auto record, read_machine_record(site.home));
-    if (record.coordinator && coordinator_version != update_to) {
+    if (record.coordinator && order.coordinator_sha256 != programs_.coordinator_sha256) {
         TRY_VOID(restart_coordinator(site));
     }
-    if (programs_.running == update_to) {
+    if (!programs_.is_service_outdated) {
         return {};
     }
     if (has_service_unit(site, "host")) {

@@ -17,21 +17,32 @@ Result<JoinOutcome> enter_installed_host(const std::filesystem::path& home);
 Result<void> restart_coordinator(const JoinOutcome& site);
 Result<void> restart_host_service(const JoinOutcome& site);
 
+// What the answer to a pull says about an update. Without a request, it has no ID.
+struct UpdateOrder {
+    std::string id = {};
+    std::string version = {};
+    bool allows_downgrade = false;
+    std::string coordinator_sha256 = {};  // of the coordinator that runs
+};
+
+// Returns whether the host should now restart what differs from its installed programs, and records
+// that it has obeyed. Errors: refused (a downgrade), io.
+Result<bool> take_update_order(const UpdateOrder& order, const std::string& installed,
+                               const ClusterFolder& home);
+
 // The host service's view of its own programs.
 class OwnPrograms {
   public:
-    // Looks at the installed agent again if its file has changed.
+    // Looks at the installed programs again if one of their files has changed.
     const HostPrograms& look();
     // Acts on the answer to a pull. It does not return if it restarts the service without systemd.
     // Errors: as above.
-    Result<void> follow(const std::string& update_to, const std::string& coordinator_version,
-                        const JoinOutcome& site);
+    Result<void> follow(const UpdateOrder& order, const JoinOutcome& site);
 
   private:
     HostPrograms programs_;
-    std::filesystem::file_time_type changed_{};
-    std::uintmax_t size_ = 0;
-    std::string restarted_for_;  // A unit may start other programs, which must not cause a loop.
+    std::string files_;   // what identified the files at the last look
+    std::string failed_;  // the ID of an order whose failure was reported
 };
 
 }  // namespace ballast::cli

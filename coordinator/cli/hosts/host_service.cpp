@@ -9,6 +9,7 @@
 #include "common/base/text.hpp"
 #include "common/document/document.hpp"
 #include "coordinator/cli/hosts/host_setup.hpp"
+#include "coordinator/state/newest_version.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -91,7 +92,11 @@ void HostService::start_installed() {
             start(node, {.cluster = record_.cluster, .nodes = {node}});
         }
     }
-    if (record_.coordinator) {
+    // The nodes start in any case, because clients need them.
+    if (const auto current = check_not_downgraded(folder_, "update"); !current) {
+        log_((record_.coordinator ? "the coordinator is not started: " : "warning: ") +
+             current.error().message);
+    } else if (record_.coordinator) {
         start("the coordinator", {.cluster = record_.cluster, .coordinator = true});
     }
 }
@@ -139,6 +144,7 @@ Result<void> HostService::follow_coordinator() {
 }
 
 Result<std::chrono::milliseconds> HostService::pull() {
+    update_ = {};  // Only the coordinator knows whether the request has expired.
     const auto now = SystemClock().steady();
     if (now >= next_scan_) {
         report_software(recorded_homes(folder_.root), report_);
@@ -171,8 +177,10 @@ Result<std::chrono::milliseconds> HostService::pull() {
     body["report"] = to_json_value(report_);
     TRY(const auto answer, ask_("/v1/host/assignment", body));
     const JsonView view(answer);
-    TRY(update_to_, view.string_or("update_to", ""));
-    TRY(coordinator_version_, view.string_or("coordinator_version", ""));
+    TRY(update_.version, view.string_or("update_to", ""));
+    TRY(update_.allows_downgrade, view.boolean_or("allow_downgrade", false));
+    TRY(update_.coordinator_sha256, view.string_or("coordinator_sha256", ""));
+    TRY(update_.id, view.string_or("update_id", ""));
     if (view.has("assignment")) {
         TRY(const auto assignment, view.object("assignment"));
         TRY(assignment_, parse_assignment(assignment));
@@ -318,8 +326,8 @@ void HostService::log_problem(const std::string& problem) {
 }
 
 void HostService::follow_update(const JoinOutcome& site) {
-    if (const auto followed = programs_.follow(update_to_, coordinator_version_, site); !followed) {
-        log_(fmt::format("cannot restart with Ballast {}: {}", update_to_,
+    if (const auto followed = programs_.follow(update_, site); !followed) {
+        log_(fmt::format("cannot restart with Ballast {}: {}", update_.version,
                          followed.error().message));
     }
 }

@@ -52,8 +52,7 @@ class HostService {
     std::vector<std::string> just_started_;
     HostReport report_;
     OwnPrograms programs_;
-    std::string update_to_;
-    std::string coordinator_version_;
+    UpdateOrder update_;
     std::string logged_;
     SteadyTime next_scan_;
     SteadyTime next_review_;

@@ -27,6 +27,10 @@ struct HostServiceFiles {
     std::filesystem::path done() const { return root / "done.json"; }
     // It has the version of the service that started last. One before 0.3.0 writes none.
     std::filesystem::path version() const { return root / "version"; }
+    // Likewise its checksum, from 0.4.0 on.
+    std::filesystem::path checksum() const { return root / "sha256"; }
+    // It has the ID of the last request to update that the service has obeyed.
+    std::filesystem::path obeyed_update() const { return root / "update-id"; }
     std::filesystem::path lock() const { return root / "service.lock"; }
     std::filesystem::path log() const { return root / "service.log"; }
 };

@@ -2,9 +2,13 @@
 #include <fmt/format.h>
 #include <json/value.h>
 
+#include <algorithm>
+#include <span>
+
 #include "common/base/display_width.hpp"
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
+#include "common/base/text.hpp"
 #include "common/base/units.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
@@ -18,12 +22,21 @@
 namespace ballast::cli {
 namespace {
 
-constexpr const char* kNoAnswer = "the coordinator is not responding: ";
-
 struct MaintenanceClient {
     std::string host;
     std::function<Result<Json::Value>(Json::Value body)> send;
+    // If it is not empty, this replaces the coordinator's word that the host may be switched off.
+    std::string ready = {};
+    std::vector<std::string> other_clusters = {};  // The host has them too.
+    std::string prefix = {};                       // of each line
 };
+
+Result<MaintenanceClient> host_client(const std::filesystem::path& home) {
+    TRY(const auto site, enter_installed_host(home));
+    return MaintenanceClient{site.host, [ask = ask_as_host({home})](Json::Value body) {
+                                 return ask("/v1/host/maintenance", std::move(body));
+                             }};
+}
 
 // A joined host uses its own certificate for itself, so it needs no operator's credentials.
 Result<MaintenanceClient> maintenance_client(const std::string& named,
@@ -32,10 +45,22 @@ Result<MaintenanceClient> maintenance_client(const std::string& named,
     const auto record = home ? read_machine_record(*home) : std::unexpected(home.error());
     if (record && (named.empty() || named == record->machine) &&
         is_present(HostServiceFiles(*home).credentials())) {
-        TRY(const auto site, enter_installed_host(*home));
-        return MaintenanceClient{site.host, [ask = ask_as_host({*home})](Json::Value body) {
-                                     return ask("/v1/host/maintenance", std::move(body));
-                                 }};
+        std::vector<std::string> others;
+        for (const auto& other : installed_homes()) {
+            if (other != *home) {
+                others.push_back(other.filename());
+            }
+        }
+        TRY(auto client, host_client(*home));
+        if (!others.empty()) {
+            client.ready = fmt::format(
+                "cluster {0} can spare host {1}, but the host also has {2}; to switch it off, run "
+                "`ballast maintenance end --name {0}`, and then `ballast maintenance start` "
+                "without selecting a cluster",
+                record->cluster, client.host, printable(join(others, ", ")));
+            client.other_clusters = std::move(others);
+        }
+        return client;
     }
     if (named.empty()) {
         return fail(ErrorKind::invalid,
@@ -43,13 +68,16 @@ Result<MaintenanceClient> maintenance_client(const std::string& named,
                         (record ? "" : " (" + record.error().message + ")"));
     }
     TRY(auto coordinator, coordinator_of(choice));
-    return MaintenanceClient{
-        named, [named, coordinator = std::move(coordinator)](Json::Value body) {
-            body["host"] = named;
-            return ask_coordinator(
-                coordinator,
-                {.method = "POST", .target = "/v1/maintenance", .body = to_json(body)});
-        }};
+    auto ready = fmt::format("host {} may be switched off, as far as cluster {} is concerned",
+                             named, coordinator.cluster);
+    return MaintenanceClient{named,
+                             [named, coordinator = std::move(coordinator)](Json::Value body) {
+                                 body["host"] = named;
+                                 return ask_coordinator(coordinator, {.method = "POST",
+                                                                      .target = "/v1/maintenance",
+                                                                      .body = to_json(body)});
+                             },
+                             std::move(ready)};
 }
 
 // The coordinator may be away for a while, for example because its own host is being patched.
@@ -65,31 +93,44 @@ Result<Json::Value> ask_or_wait(const MaintenanceClient& client, const Json::Val
     Json::Value waiting;
     waiting["operation"] = body.get("operation", "");
     waiting["state"] = "waiting";
-    waiting["message"] = kNoAnswer + answer.error().message;
+    waiting["message"] = "the coordinator is not responding: " + answer.error().message;
+    waiting["unreachable"] = true;
     return waiting;
+}
+
+Json::Value maintenance_request(const char* action) {
+    Json::Value body;
+    body["action"] = action;
+    return body;
+}
+
+constexpr const char* kInterrupted = "INTERRUPTED";
+
+Result<void> maintenance_interrupted() {
+    return fail(ErrorKind::io,
+                "interrupted; what has begun continues, and the command can be repeated",
+                kInterrupted);
 }
 
 // Otherwise the nodes would stop later, when the script that asked has moved on.
 std::string withdraw_start(const MaintenanceClient& client, const Json::Value& answer) {
-    if (answer["operation"] == "" && !answer["message"].asString().starts_with(kNoAnswer)) {
+    if (answer["operation"] == "" && !answer.isMember("unreachable")) {
         return "nothing was stopped";
     }
-    Json::Value body;
-    body["action"] = "end";
-    return client.send(body)
+    return client.send(maintenance_request("end"))
                ? "the maintenance is being undone"
                : fmt::format("run `ballast maintenance end {}` to undo what may have begun",
                              client.host);
 }
 
 Result<void> await_maintenance(const MaintenanceClient& client, const Reader& read,
-                               Terminal& terminal) {
+                               SteadyTime began, Terminal& terminal) {
     const bool starts = read.path() == "maintenance start";
     const auto limit = read.duration("timeout");
     const SystemClock clock;
-    const auto began = clock.steady();
-    Json::Value body;
-    body["action"] = starts ? "start" : "end";
+    terminal.result()["host"] = client.host;
+    terminal.result()["other_clusters"] = text_array(client.other_clusters);
+    auto body = maintenance_request(starts ? "start" : "end");
     if (starts) {
         body["allow_unavailable"] = read.flag("allow-unavailable");
         body["reason"] = read.text("reason").value_or("");
@@ -97,8 +138,12 @@ Result<void> await_maintenance(const MaintenanceClient& client, const Reader& re
     InterruptWait interrupt;
     for (std::string shown;;) {
         TRY(const auto answer, ask_or_wait(client, body));
-        add_to_result(answer, terminal);
-        const auto message = printable(answer["message"].asString());
+        const auto message = answer["state"] == "ready" && !client.ready.empty()
+                                 ? client.ready
+                                 : printable(answer["message"].asString());
+        terminal.result()["operation"] = answer["operation"];
+        terminal.result()["state"] = answer["state"];
+        terminal.result()["message"] = message;
         if (answer["state"] == "failed") {
             return fail(ErrorKind::io, message);
         }
@@ -106,7 +151,7 @@ Result<void> await_maintenance(const MaintenanceClient& client, const Reader& re
             return fail(ErrorKind::io, "somebody has ended this maintenance meanwhile");
         }
         if (!message.empty() && std::exchange(shown, message) != message) {
-            terminal.write(message + "\n");
+            terminal.write(client.prefix + message + "\n");
         }
         if (answer["state"] == (starts ? "ready" : "ended")) {
             return {};
@@ -122,20 +167,139 @@ Result<void> await_maintenance(const MaintenanceClient& client, const Reader& re
                                            : "run the command again to keep waiting"));
         }
         if (interrupt.wait(std::chrono::seconds{1})) {
-            return fail(ErrorKind::io,
-                        "interrupted; what has begun continues, and the command can be repeated");
+            return maintenance_interrupted();
         }
     }
 }
 
-int run_maintenance(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto& names = read.all_arguments();
-    const auto client = maintenance_client(names.empty() ? "" : names.front(), choice);
-    if (client) {
-        terminal.result()["host"] = client->host;
+using Homes = std::span<const std::filesystem::path>;
+
+// Each cluster's directory is entered as its own user.
+Result<void> in_home(const std::filesystem::path& home,
+                     const std::function<Result<void>(const MaintenanceClient&)>& work) {
+    const auto cluster = printable(home.filename().string());
+    auto done = with_privileges([&]() -> Result<void> {
+        if (!is_present(HostServiceFiles(home).credentials())) {
+            return fail(ErrorKind::refused,
+                        "this host has not joined it; run `ballast join`, or stop its nodes "
+                        "yourself and select each other cluster with --name");
+        }
+        TRY(auto client, host_client(home));
+        client.prefix = cluster + ": ";
+        client.ready = "the cluster can spare the host";
+        return work(client);
+    });
+    return done ? done : std::unexpected(in_context(std::move(done).error(), "cluster " + cluster));
+}
+
+// Returns the clusters that have not taken the request yet, and should be asked again.
+std::vector<std::filesystem::path> request_ends(Homes homes) {
+    std::vector<std::filesystem::path> left;
+    for (const auto& home : homes) {
+        // The wait for the end reports an error.
+        (void)in_home(home, [&](const MaintenanceClient& client) -> Result<void> {
+            TRY(const auto answer, ask_or_wait(client, maintenance_request("end")));
+            if (answer["state"] == "waiting") {
+                left.push_back(home);
+            }
+            return {};
+        });
     }
-    const auto done =
-        client ? await_maintenance(*client, read, terminal) : std::unexpected(client.error());
+    return left;
+}
+
+// No cluster's nodes may stay stopped while another cluster is unreachable or catches up.
+Result<void> end_in_clusters(Homes homes, const Reader& read, Terminal& terminal) {
+    const SystemClock clock;
+    const auto began = clock.steady();
+    const auto limit = read.duration("timeout");
+    std::string shown;
+    for (auto left = request_ends(homes);
+         !left.empty() && (limit.count() == 0 || clock.steady() - began < limit);
+         left = request_ends(left)) {
+        if (const auto name = left.front().filename().string();
+            std::exchange(shown, name) != name) {
+            terminal.write(printable(name) + ": waiting for the coordinator and the agents\n");
+        }
+        if (InterruptWait().wait(std::chrono::seconds{1})) {
+            return maintenance_interrupted();
+        }
+    }
+    Result<void> outcome;
+    for (const auto& home : homes) {
+        const auto done = in_home(home, [&](const MaintenanceClient& client) {
+            return await_maintenance(client, read, began, terminal);
+        });
+        if (!done && done.error().code == kInterrupted) {
+            return done;
+        }
+        outcome = outcome ? done : outcome;
+    }
+    return outcome;
+}
+
+Result<void> check_still_ready(const MaintenanceClient& client, const Json::Value& operation) {
+    auto body = maintenance_request("start");
+    body["operation"] = operation;
+    TRY(const auto answer, client.send(body));
+    return answer["state"] == "ready"
+               ? Result<void>()
+               : fail(ErrorKind::io, "it can no longer spare the host: " +
+                                         printable(answer["message"].asString()));
+}
+
+// All hosts take their clusters in the same order, so that no two wait for each other.
+Result<void> start_in_clusters(Homes homes, const Reader& read, Terminal& terminal) {
+    const auto began = SystemClock().steady();
+    std::vector<Json::Value> operations;
+    const auto reserve = [&]() -> Result<void> {
+        for (const auto& home : homes) {
+            TRY_VOID(in_home(home, [&](const MaintenanceClient& client) {
+                return await_maintenance(client, read, began, terminal);
+            }));
+            operations.push_back(terminal.result()["operation"]);
+        }
+        // The last cluster may have taken hours.
+        for (std::size_t i = 0; i + 1 < homes.size(); ++i) {
+            TRY_VOID(in_home(homes[i], [&](const MaintenanceClient& client) {
+                return check_still_ready(client, operations[i]);
+            }));
+        }
+        return {};
+    };
+    if (auto done = reserve(); !done) {
+        terminal.result()["state"] = "failed";
+        if (!operations.empty() && done.error().code != kInterrupted) {
+            request_ends(homes.first(operations.size()));
+            done.error().message += "; `ballast maintenance end` waits until all clusters are back";
+        }
+        return done;
+    }
+    const auto message =
+        fmt::format("host {} may be switched off", terminal.result()["host"].asString());
+    terminal.result()["message"] = message;
+    terminal.write(message + "\n");
+    return {};
+}
+
+Result<void> maintain(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto named = read.all_arguments().empty() ? "" : read.argument();
+    const auto homes = installed_homes();
+    const auto is_this_host = [&](const std::filesystem::path& home) {
+        return named.empty() ||
+               read_machine_record(home).value_or(MachineRecord{}).machine == named;
+    };
+    if (choice.name.empty() && choice.dir.empty() && homes.size() > 1 &&
+        std::ranges::any_of(homes, is_this_host)) {
+        return read.path() == "maintenance start" ? start_in_clusters(homes, read, terminal)
+                                                  : end_in_clusters(homes, read, terminal);
+    }
+    TRY(const auto client, maintenance_client(named, choice));
+    return await_maintenance(client, read, SystemClock().steady(), terminal);
+}
+
+int run_maintenance(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto done = maintain(read, choice, terminal);
     return done ? kExitDone : report_error(terminal, done.error());
 }
 
@@ -154,7 +318,10 @@ std::vector<CommandSpec> maintenance_rows() {
              "the host. It then drains and stops the broker, and stops the controller or "
              "ZooKeeper server. The nodes stay stopped through a reboot. Until `ballast "
              "maintenance end`, other hosts and operations wait for their turn.\nThe command "
-             "can be repeated, and a maintenance that has begun continues if it is interrupted.",
+             "can be repeated, and a maintenance that has begun continues if it is interrupted. If "
+             "another node fails meanwhile, the maintenance is undone, so that a repair can run, "
+             "and the command waits for its turn again.\nOn a host with several clusters, it "
+             "covers all of them, unless one is selected.",
          .arguments = {host},
          .options = {{.name = "allow-unavailable",
                       .value = flag(),
@@ -167,18 +334,19 @@ std::vector<CommandSpec> maintenance_rows() {
                      result_output()},
          .examples = {{"ballast maintenance start", "Prepare this host"},
                       {"ballast maintenance start b --timeout 30m", "Prepare host b"}},
-         .exit_codes = {{0, "the host may be switched off"},
-                        {1,
-                         "there is no such host, or the maintenance has halted or was cancelled"},
-                        {4, "refused; the reason is printed"},
-                        {5, "the wait timed out"}}},
+         .exit_codes =
+             {{0, "the host may be switched off, as far as the selected clusters are concerned"},
+              {1, "there is no such host, or the maintenance has halted or was cancelled"},
+              {4, "refused; the reason is printed"},
+              {5, "the wait timed out"}}},
         {.path = "maintenance end",
          .run = run_maintenance,
          .summary = "Return a host to service",
          .text = "Starts the nodes that `ballast maintenance start` has stopped, waits until they "
                  "are in sync, and returns the broker's leadership. It waits for a host or a "
                  "coordinator that is still booting, and succeeds if the host is not in "
-                 "maintenance.",
+                 "maintenance.\nIf the nodes make no progress, it prints the cause and keeps "
+                 "waiting, and other operations may run meanwhile.",
          .arguments = {host},
          .options = {timeout("",
                              "Stop waiting after this long; the work continues (default: no "

@@ -9,6 +9,7 @@
 #include "common/base/display_width.hpp"
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
+#include "common/base/program_checksum.hpp"
 #include "common/base/text.hpp"
 #include "common/base/version.hpp"
 #include "common/document/principals.hpp"
@@ -20,72 +21,44 @@
 #include "coordinator/cli/hosts/coordinator_host.hpp"
 #include "coordinator/cli/hosts/host_programs.hpp"
 #include "coordinator/cli/hosts/host_setup.hpp"
+#include "coordinator/cli/hosts/running_versions.hpp"
 #include "coordinator/cli/node/agent_upgrade.hpp"
 #include "coordinator/cli/operations/staged_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/platform/hosts/machine_units.hpp"
+#include "coordinator/platform/local/program_folder.hpp"
 #include "coordinator/platform/placed_cluster.hpp"
 #include "coordinator/state/cluster_index.hpp"
 #include "coordinator/state/cluster_site.hpp"
+#include "coordinator/state/newest_version.hpp"
 
 namespace ballast::cli {
 namespace {
 
 constexpr std::chrono::seconds kServiceRestarts{60};
 
-bool is_newer_than_own(const std::string& other) {
-    const auto numbers = [](std::string_view text) {
-        std::vector<std::int64_t> parts;
-        for (const auto part : split(text, '.')) {
-            parts.push_back(parse_integer(part).value_or(0));
-        }
-        return parts;
-    };
-    return numbers(other) > numbers(version());
-}
-
-// A host's directory is not in the user's list of clusters, so it is used directly.
-Result<Json::Value> ask_cluster(const ClusterFolder& folder, http::ClientRequest request) {
-    TRY(const auto coordinator, find_coordinator(folder));
-    return ask_coordinator(coordinator, std::move(request));
-}
-
-// Only the first release does not report its version.
-Result<std::string> coordinator_version(const ClusterFolder& folder) {
-    TRY(const auto health, ask_cluster(folder, {.target = "/v1/health"}));
-    auto running = health.get("coordinator_version", "0.1.0").asString();
-    if (is_newer_than_own(running)) {
-        return fail(ErrorKind::refused,
-                    fmt::format("the coordinator runs Ballast {}, which is newer than this {}; "
-                                "install the current package here",
-                                running, version()));
-    }
-    return running;
-}
-
-Result<void> await_new_coordinator(const ClusterFolder& folder, Terminal& terminal) {
-    if (!repeat_until(kServiceRestarts,
-                      [&] { return coordinator_version(folder) == std::string(version()); })) {
-        return fail(ErrorKind::timed_out,
-                    fmt::format("the coordinator does not answer as Ballast {} yet; its log has "
-                                "the reason",
-                                version()));
-    }
-    terminal.write(fmt::format("the coordinator now runs Ballast {}\n", version()));
-    return {};
-}
-
 // One that does not answer is restarted too, because an earlier run may have been interrupted.
 Result<void> update_own_coordinator(const ClusterFolder& folder,
                                     const std::function<Result<void>()>& restart,
                                     Terminal& terminal) {
-    const auto running = coordinator_version(folder);
-    if (running ? *running == version() : running.error().kind == ErrorKind::refused) {
+    TRY(const auto program, sibling_program("ballast-coordinator"));
+    const RunningCoordinator installed{std::string(version()), program_checksum(program)};
+    const auto running = running_coordinator(folder);
+    if (running ? *running == installed : running.error().kind == ErrorKind::refused) {
         return running ? Result<void>() : std::unexpected(running.error());
     }
     TRY_VOID(restart());
-    return await_new_coordinator(folder, terminal);
+    if (!repeat_until(kServiceRestarts, [&] { return running_coordinator(folder) == installed; })) {
+        return fail(
+            ErrorKind::timed_out,
+            fmt::format(
+                "the coordinator does not answer as {} yet; check its log. If its unit starts it "
+                "from another directory, install the programs there, and run that `ballast update`",
+                program.string()));
+    }
+    terminal.write(fmt::format("the coordinator now runs Ballast {}\n", version()));
+    return {};
 }
 
 Result<void> update_this_host(const JoinOutcome& site, Terminal& terminal) {
@@ -95,17 +68,20 @@ Result<void> update_this_host(const JoinOutcome& site, Terminal& terminal) {
             {site.home}, [&] { return restart_coordinator(site); }, terminal));
     }
     const HostServiceFiles files(site.home);
-    const auto is_current = [&] { return read_file(files.version()) == std::string(version()); };
+    const auto is_current = [&] {
+        return read_file(files.version()) == std::string(version()) &&
+               read_file(files.checksum()) == own_checksum();
+    };
     if (!is_present(files.credentials()) || is_current()) {
         return {};
     }
     TRY_VOID(restart_host_service(site));
     if (!repeat_until(kServiceRestarts, is_current)) {
-        return fail(
-            ErrorKind::timed_out,
-            fmt::format("the host service has not started as Ballast {}; check its log, and "
-                        "that the package has replaced the programs of its unit",
-                        version()));
+        return fail(ErrorKind::timed_out,
+                    fmt::format("the host service has not started as this build of Ballast {}; "
+                                "check its log, and that the package has replaced the programs of "
+                                "its unit",
+                                version()));
     }
     terminal.write(
         fmt::format("the host service of {} now runs Ballast {}\n", site.host, version()));
@@ -114,8 +90,8 @@ Result<void> update_this_host(const JoinOutcome& site, Terminal& terminal) {
 
 class ClusterUpdate {
   public:
-    ClusterUpdate(ClusterFolder folder, Terminal& terminal)
-        : folder_(std::move(folder)), terminal_(terminal) {}
+    ClusterUpdate(ClusterFolder folder, bool allows_downgrade, Terminal& terminal)
+        : folder_(std::move(folder)), allows_downgrade_(allows_downgrade), terminal_(terminal) {}
 
     Result<void> run() {
         if (site_of(folder_).deployment == Deployment::hosts) {
@@ -128,6 +104,7 @@ class ClusterUpdate {
                             "the user who owns " +
                                 folder_.root.string());
             }
+            TRY_VOID(allows_downgrade_ ? accept_downgrade(folder_, version()) : Result<void>());
             TRY_VOID(update_own_coordinator(
                 folder_, [&] { return restart_local_coordinator(folder_); }, terminal_));
             if (!is_attached(folder_)) {
@@ -138,63 +115,97 @@ class ClusterUpdate {
             open_steps.emplace_back("to upgrade the agents, run `ballast update` on a workstation");
         } else if (!nodes_.empty()) {
             TRY_VOID(update_agents());
+            compare_unreported_coordinator();
             find_later_steps();
         }
         return {};
     }
 
-    // Some program still runs another version until these are done.
+    // Some program still differs from the installed one until these are done.
     std::vector<std::string> open_steps;
     std::vector<std::string> later_steps;
 
   private:
     ClusterFolder folder_;
+    bool allows_downgrade_;
     Terminal& terminal_;
     Json::Value hosts_;  // the answer of GET /v1/hosts
     std::vector<NodeIdentity> nodes_;
     bool had_first_release_ = false;
+    std::string asked_at_;
+    bool has_other_builds_ = false;  // A host that has not joined lacks the build that is here.
 
-    static bool is_restarting(const Json::Value& host) {
+    static bool has_outdated_service(const Json::Value& host) {
         const auto& programs = host["ballast"];
-        return programs["installed"].asString() == version() &&
-               programs["running"].asString() != version() && host["problem"] == "";
+        return programs["running"].asString() != version() || programs["service_outdated"].asBool();
     }
 
-    Result<void> update_hosts() {
-        TRY(const auto before, coordinator_version(folder_));
+    // Hosts can have different builds of one version, so each program is compared on its own host.
+    bool is_outdated(const RunningCoordinator& running, const Json::Value& host) const {
+        const auto members = parse_cluster_nodes(hosts_["members"].asString());
+        const auto& programs = host["ballast"];
+        return members && host["address"] == members->coordinator &&
+               programs["installed"].asString() == version() &&
+               programs["coordinator_sha256"].asString() != running.sha256;
+    }
+
+    Result<Json::Value> request_update(const RunningCoordinator& running) {
         Json::Value body;
         body["version"] = std::string(version());
-        const auto asked =
-            ask_cluster(folder_, {.method = "POST", .target = "/v1/update", .body = to_json(body)});
-        if (!asked && lacks_route(asked.error(), "/v1/update")) {
-            open_steps.push_back(fmt::format(
-                "the coordinator runs Ballast {}; install the package on its host, run `sudo "
-                "ballast update` there, and repeat this command",
-                before));
-            return {};
+        if (allows_downgrade_ && !running.sha256.empty()) {  // 0.3.0 would refuse the member.
+            body["allow_downgrade"] = true;
         }
-        TRY_VOID(asked);
+        return ask_cluster(folder_,
+                           {.method = "POST", .target = "/v1/update", .body = to_json(body)});
+    }
+
+    // What has not restarted in time becomes an open step.
+    void await_hosts(RunningCoordinator asked) {
         // A new coordinator has the hosts' earlier reports until they pull again.
-        const auto asked_at = to_rfc3339(SystemClock().wall());
+        asked_at_ = to_rfc3339(SystemClock().wall());
         const auto is_settled = [&](const Json::Value& host) {
-            return !is_restarting(host) && (host["problem"] != "" || !host["joined"].asBool() ||
-                                            host["last_contact"].asString() > asked_at);
+            const bool restarts = host["ballast"]["installed"].asString() == version() &&
+                                  (has_outdated_service(host) || is_outdated(asked, host));
+            return host["problem"] != "" || !host["joined"].asBool() ||
+                   (!restarts && host["last_contact"].asString() > asked_at_);
         };
         repeat_until(kServiceRestarts, [&] {
+            // A new coordinator does not pass on a request that 0.3.0 has stored.
+            const auto running = running_coordinator(folder_);
+            if (!running || (*running != asked && !request_update(*running))) {
+                return false;
+            }
+            asked = *running;
             hosts_ = ask_cluster(folder_, {.target = "/v1/hosts"}).value_or(Json::Value());
             return !hosts_.isNull() &&
                    std::ranges::all_of(std::as_const(hosts_)["hosts"], is_settled);
         });
-        TRY(hosts_, ask_cluster(folder_, {.target = "/v1/hosts"}));
-        for (const auto& host : hosts_["hosts"]) {
-            note_host(host);
-        }
-        TRY(const auto running, coordinator_version(folder_));
-        if (running != version()) {
+    }
+
+    Result<void> update_hosts() {
+        TRY(const auto before, running_coordinator(folder_));
+        const auto asked = request_update(before);
+        if (!asked && lacks_route(asked.error(), "/v1/update")) {
             open_steps.push_back(fmt::format(
-                "the coordinator still runs Ballast {}, so no agent was upgraded; install the "
+                "the coordinator runs Ballast {}; install the package on its host, run `sudo "
+                "ballast update` there, and repeat this command",
+                before.version));
+            return {};
+        }
+        TRY_VOID(asked);
+        await_hosts(before);
+        TRY(hosts_, ask_cluster(folder_, {.target = "/v1/hosts"}));
+        TRY(const auto running, running_coordinator(folder_));
+        bool is_old = running.version != version();
+        for (const auto& host : std::as_const(hosts_)["hosts"]) {
+            note_host(host);
+            is_old = is_old || is_outdated(running, host);
+        }
+        if (is_old) {
+            open_steps.push_back(fmt::format(
+                "the coordinator still runs {}Ballast {}, so no agent was upgraded; install the "
                 "package on its host, and run `sudo ballast update` there",
-                running));
+                running.version == version() ? "another build of " : "", running.version));
             return {};
         }
         TRY(const auto members, parse_cluster_nodes(hosts_["members"].asString()));
@@ -208,7 +219,11 @@ class ClusterUpdate {
         if (!host["joined"].asBool()) {
             return;
         }
-        if (installed.empty()) {
+        if (host["problem"] != "" && host["last_contact"].asString() < asked_at_) {
+            open_steps.push_back(fmt::format(
+                "the host service of {} is not responding; start it, and repeat this command",
+                name));
+        } else if (installed.empty()) {
             open_steps.push_back(fmt::format(
                 "the host service of {} is older than 0.3.0; install the package there, and run "
                 "`sudo ballast update` on that host",
@@ -217,10 +232,29 @@ class ClusterUpdate {
             open_steps.push_back(fmt::format(
                 "host {} has the package of Ballast {}; install {} there, and repeat this command",
                 name, installed, version()));
-        } else if (host["ballast"]["running"].asString() != version()) {
+        } else if (has_outdated_service(host)) {
             open_steps.push_back(fmt::format(
                 "the host service of {} has not restarted; run `sudo ballast update` on that host",
                 name));
+        }
+    }
+
+    bool reports_programs(const std::string& address) const {
+        return std::ranges::any_of(hosts_["hosts"], [&](const Json::Value& host) {
+            return host["address"] == address && !host["ballast"]["installed"].asString().empty();
+        });
+    }
+
+    // If the hosts that have not joined have this build of the agent, they have its coordinator.
+    void compare_unreported_coordinator() {
+        const auto members = parse_cluster_nodes(std::as_const(hosts_)["members"].asString());
+        const auto running = running_coordinator(folder_);
+        if (members && running && !reports_programs(members->coordinator) &&
+            running->sha256 != own_.look().coordinator_sha256) {
+            (has_other_builds_ ? later_steps : open_steps)
+                .emplace_back(
+                    "the coordinator runs another build than the one here; to restart it with the "
+                    "programs of its host, run `sudo ballast update` there");
         }
     }
 
@@ -253,7 +287,11 @@ class ClusterUpdate {
             TRY(const auto agents, operator_agents(folder_));
             const auto before = agent_api::ask_nodes(agents, {node}).front();
             TRY(const auto request, request_for(node));
-            if ((before && before->versions.agent == version()) || request.binary.empty()) {
+            if (before && !allows_downgrade_) {  // It may have been down at the first check.
+                TRY_VOID(check_not_newer("the agent of " + node.name, before->versions.agent));
+            }
+            if ((before && before->versions.agent_sha256 == request.sha256) ||
+                request.binary.empty()) {
                 continue;
             }
             had_first_release_ =
@@ -265,6 +303,14 @@ class ClusterUpdate {
                               request, node);
             if (outcome) {
                 terminal_.write(upgraded_line(terminal_, node.name, *outcome) + "\n");
+            } else if (outcome.error().kind == ErrorKind::refused && before &&
+                       before->versions.agent == version() && !hosts_.isNull() &&
+                       !reports_programs(node.address)) {
+                has_other_builds_ = true;
+                later_steps.push_back(fmt::format(
+                    "{} runs this version, but its build cannot be checked from here ({}); if it "
+                    "is old, replace it with `ballast agent upgrade --binary`",
+                    node.name, printable(outcome.error().message)));
             } else if (outcome.error().kind == ErrorKind::refused ||
                        outcome.error().kind == ErrorKind::unreachable) {
                 open_steps.push_back(fmt::format(
@@ -324,38 +370,42 @@ int report_update(const ClusterUpdate& update, Terminal& terminal) {
     steps.insert(steps.end(), update.later_steps.begin(), update.later_steps.end());
     terminal.result()["complete"] = update.open_steps.empty();
     terminal.result()["steps"] = text_array(steps);
-    terminal.write(fmt::format("the cluster {} Ballast {}\n",
-                               update.open_steps.empty() ? "runs" : "does not yet run only",
-                               version()));
+    terminal.write(fmt::format(
+        "the cluster {} Ballast {}\n",
+        update.open_steps.empty() ? "runs" : "does not yet run only the installed", version()));
     for (const auto& step : steps) {
         terminal.write(terminal.suggested("next: " + step + "\n"));
     }
     return update.open_steps.empty() ? kExitDone : kExitRefused;
 }
 
-Result<int> update_cluster(const ClusterFolder& folder, Terminal& terminal) {
+Result<int> update_cluster(const ClusterFolder& folder, bool allows_downgrade, Terminal& terminal) {
     if (site_of(folder).deployment == Deployment::kubernetes) {
         return fail(
             ErrorKind::refused,
             "in Kubernetes, run `helm upgrade` with the new chart, and then `ballast roll`");
     }
+    TRY_VOID(allows_downgrade ? Result<void>() : check_no_downgrade(folder));
     if (const auto found = find_coordinator(folder); found && !found->stopped.empty()) {
-        terminal.write(terminal.suggested(
-            "the cluster is stopped; `ballast up` starts it with the installed programs\n"));
+        terminal.write(terminal.suggested(fmt::format(
+            "the cluster is stopped; `ballast up{}` starts it with the installed programs\n",
+            allows_downgrade ? " --allow-downgrade" : "")));
         return kExitDone;
     }
-    ClusterUpdate update(folder, terminal);
+    ClusterUpdate update(folder, allows_downgrade, terminal);
     TRY_VOID(update.run());
     return report_update(update, terminal);
 }
 
-Result<int> update_from_here(const ClusterChoice& choice, Terminal& terminal) {
+Result<int> update_from_here(const ClusterChoice& choice, bool allows_downgrade,
+                             Terminal& terminal) {
     const auto folder = find_cluster(choice.name, choice.dir);
     const auto name =
         folder && choice.name.empty() ? folder->root.filename().string() : choice.name;
     const auto home = find_home(name, choice.dir);
     if (!home) {
-        return folder ? update_cluster(*folder, terminal) : std::unexpected(folder.error());
+        return folder ? update_cluster(*folder, allows_downgrade, terminal)
+                      : std::unexpected(folder.error());
     }
     const bool is_root = ::geteuid() == 0;
     TRY(const auto site, enter_installed_host(*home));
@@ -365,52 +415,64 @@ Result<int> update_from_here(const ClusterChoice& choice, Terminal& terminal) {
         return fail(ErrorKind::refused,
                     "systemd runs this host's services; use `sudo ballast update`");
     }
+    const bool has_own_directory = folder && folder->root != *home;  // of the calling user
+    if (!allows_downgrade && has_own_directory) {
+        TRY_VOID(with_privileges([&] { return check_no_downgrade(*folder); }));
+    }
+    TRY_VOID(allows_downgrade ? accept_downgrade({*home}, version()) : check_no_downgrade({*home}));
     TRY_VOID(update_this_host(site, terminal));
-    if (folder && folder->root != *home) {  // It is the calling user's own directory.
+    if (has_own_directory) {
         Result<int> code;
         TRY_VOID(with_privileges([&] {
-            code = update_cluster(*folder, terminal);
+            code = update_cluster(*folder, allows_downgrade, terminal);
             return Result<void>();
         }));
         return code;
     }
     if (read_machine_record(*home).value_or(MachineRecord{}).coordinator) {
-        return update_cluster({*home}, terminal);
+        return update_cluster({*home}, allows_downgrade, terminal);
     }
     const std::string step =
-        "to upgrade its agents, run `ballast update` on the coordinator's host or on a workstation";
+        "this does not check its agents; `ballast update` on the coordinator's host or on a "
+        "workstation upgrades those that are old";
     terminal.result()["complete"] = false;
     terminal.result()["steps"].append(step);
     terminal.write(fmt::format("the services of host {} are current\nnext: {}\n", site.host, step));
     return kExitDone;
 }
 
-int run_update(const Reader& /*read*/, const ClusterChoice& choice, Terminal& terminal) {
+int run_update(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     terminal.result()["version"] = std::string(version());
-    const auto code = update_from_here(choice, terminal);
+    const auto code = update_from_here(choice, read.flag("allow-downgrade"), terminal);
     return code ? *code : report_error(terminal, code.error());
 }
 
 }  // namespace
 
 std::vector<CommandSpec> update_rows() {
-    return {{.path = "update",
-             .run = run_update,
-             .summary = "Move a running cluster to the installed Ballast",
-             .text =
-                 "Install the new package first, on every host. This command restarts the "
+    return {
+        {.path = "update",
+         .run = run_update,
+         .summary = "Move a running cluster to the installed Ballast",
+         .text = "Install the new package first, on every host. This command restarts the "
                  "coordinator and the host services, and replaces the agents one at a time. It "
-                 "restarts no JVM, and skips whatever already runs this version. It ends with the "
+                 "restarts no JVM, and skips each program whose content is the installed one. It "
+                 "ends with the "
                  "steps that the cluster still needs, such as hosts whose package is old.\nOn a "
                  "host that has neither the coordinator nor an operator's credentials, it only "
                  "restarts the host service.",
-             .options = {result_output()},
-             .examples = {{"ballast update", "Finish an upgrade of Ballast"}},
-             .exit_codes = {{0, "everything that this host can update runs this version"},
-                            {1, "a new agent failed, and its node went back to the previous one"},
-                            {3, kNoCoordinator},
-                            {4, "some programs are still old; the steps are printed"},
-                            {5, "a service did not come back in time"}}}};
+         .options = {{.name = "allow-downgrade",
+                      .value = flag(),
+                      .help = "Go back to this version although a newer one has run the cluster"},
+                     result_output()},
+         .examples = {{"ballast update", "Finish an upgrade of Ballast"}},
+         .exit_codes = {{0, "everything that this host can update runs this version"},
+                        {1, "a new agent failed, and its node went back to the previous one"},
+                        {3, kNoCoordinator},
+                        {4,
+                         "some programs are still old, and the steps are printed; or the cluster "
+                         "has run a newer version"},
+                        {5, "a service did not come back in time"}}}};
 }
 
 }  // namespace ballast::cli

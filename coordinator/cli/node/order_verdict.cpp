@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "coordinator/operations/maintenance_marks.hpp"
+#include "common/agent_api/stop_purpose.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -34,9 +34,8 @@ OrderVerdict judge_start(const NodeReport& report, bool other_jvm, std::string d
 std::optional<std::string> already_there(Verb verb, const NodeReport& report) {
     switch (verb) {
         case stop:
-            // The end of a maintenance would start the node, unless it gets another reason.
-            if (report.state == "STOPPED" && !report.run_wanted() &&
-                !report.reason.contains(coordinator::kMaintenanceReason)) {
+            // The end of a maintenance would start the node, unless it is stopped again.
+            if (report.state == "STOPPED" && !report.run_wanted() && stop_purpose(report).empty()) {
                 return "already stopped";
             }
             return std::nullopt;

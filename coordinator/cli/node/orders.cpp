@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "common/agent_api/at_once.hpp"
+#include "common/agent_api/stop_purpose.hpp"
 #include "common/base/display_width.hpp"
 #include "common/base/units.hpp"
 #include "coordinator/cli/node/node_result.hpp"
@@ -156,10 +157,14 @@ class Orders {
             errand.state = report->state;
             if (first) {
                 errand.before = report->incarnation;
+                if (request_.verb == Verb::stop) {
+                    set_stop_purpose(errand.order.command, "", *report);
+                }
                 if (auto there = already_there(request_.verb, *report)) {
                     settle(errand, Colour::green, *std::move(there));
                 } else {
                     warn_of_next_start(*report);
+                    warn_of_maintenance(*report);
                 }
             } else {
                 take(errand, *report, commands[i]);
@@ -173,6 +178,17 @@ class Orders {
         if ((request_.verb == Verb::stop || request_.verb == Verb::restart) && report.next_start &&
             !is_suggested) {
             print_warning(ports_.terminal, held_next_start(report));
+        }
+    }
+
+    void warn_of_maintenance(const NodeReport& report) const {
+        const auto host = printable(agent_api::host_in_maintenance(stop_purpose(report)));
+        if (!host.empty() && (request_.verb == Verb::start || request_.verb == Verb::restart)) {
+            print_warning(ports_.terminal,
+                          fmt::format("starting {0} although it was stopped for the maintenance "
+                                      "of host {1}, which somebody may be about to switch off; "
+                                      "only `ballast maintenance end {1}` ends a maintenance",
+                                      report.name, host));
         }
     }
 

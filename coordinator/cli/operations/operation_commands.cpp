@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/base/display_width.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
@@ -14,6 +15,7 @@
 #include "coordinator/cli/operations/operation_show.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/reconcile/maintenance_stages.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -98,6 +100,12 @@ int steer(std::string_view verb, std::string_view wanted_state, const Reader& re
         terminal.write_error(
             "note: partitions that are already being copied finish first; to abort them and move "
             "the finished ones back, run `ballast operations cancel`\n");
+    }
+    if ((*operation)["state"] == "CANCELLING" && (*operation)["kind"] == "maintenance") {
+        if (const auto staged = coordinator::read_staged(*operation)) {
+            terminal.write_error(terminal.suggested(
+                fmt::format("note: {}\n", printable(cancel_consequence(*staged)))));
+        }
     }
     return follow_operation(chosen->coordinator, *operation, read_wait(read), read.output(),
                             deadline, terminal, wanted_state);

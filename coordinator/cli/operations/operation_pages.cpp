@@ -118,7 +118,10 @@ std::string operation_list_page(const Json::Value& answer, const Terminal& termi
                  {.title = "BY"},
                  {.title = "REASON"}});
     for (const auto& operation : answer["operations"]) {
-        const auto state = text_member(operation, "state");
+        // Nobody has paused a drain that is complete.
+        const auto state = operation["state"] == "PAUSED" && operation["code"] == "DRAINED"
+                               ? "DRAINED"
+                               : text_member(operation, "state");
         table.add({{text_member(operation, "id")},
                    {state, state_colour(state)},
                    {nodes_done(operation)},

@@ -15,6 +15,7 @@
 #include "coordinator/state/cluster_index.hpp"
 #include "coordinator/state/file_lock.hpp"
 #include "coordinator/state/helm_release.hpp"
+#include "coordinator/state/newest_version.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -47,6 +48,7 @@ Result<Json::Value> resume_or_begin(const Json::Value& request, const ClusterCho
 Result<void> restart_local_coordinator(const ClusterFolder& folder) {
     constexpr std::chrono::seconds kStops{10};
     TRY(const auto lock, FileLock::take(folder.lock()));
+    TRY_VOID(check_not_downgraded(folder, "update"));
     const SystemClock clock;
     SystemProcesses processes;
     TRY_VOID(stop_init(folder.coordinator(), "the coordinator", processes, clock,

@@ -7,11 +7,13 @@
 #include <utility>
 
 #include "common/base/files.hpp"
+#include "common/base/version.hpp"
 #include "common/cluster/ports.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/net/listener.hpp"
 #include "coordinator/cli/up/cluster_start.hpp"
 #include "coordinator/platform/local/coordinator_process.hpp"
+#include "coordinator/state/newest_version.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -106,6 +108,8 @@ Result<void> ClusterStart::start_nodes(std::size_t places) {
 
 Result<void> ClusterStart::start_coordinator() {
     const auto address = coordinator_address(record_.block);
+    TRY_VOID(options_.allow_downgrade ? accept_downgrade(place_.folder, version())
+                                      : Result<void>());
     TRY(const bool changed, write_coordinator(place_.folder, place_.name, address, nodes_));
     const auto listener = listener_at(address, ports::kCoordinator);
     if (listener && *listener && !(*listener)->belongs_to(::getuid())) {

@@ -24,6 +24,7 @@
 #include "coordinator/state/cluster_id.hpp"
 #include "coordinator/state/declarations_file.hpp"
 #include "coordinator/state/helm_release.hpp"
+#include "coordinator/state/newest_version.hpp"
 #include "coordinator/state/replication_choice.hpp"
 #include "coordinator/state/revisions.hpp"
 
@@ -54,6 +55,7 @@ Result<void> ClusterStart::open() {
     }
     TRY(place_, choose_place(options_, file ? file->cluster : "", index_));
     TRY_VOID(check_is_local(place_.folder, LocalCommand::up));
+    TRY_VOID(options_.allow_downgrade ? Result<void>() : check_not_downgraded(place_.folder, "up"));
     // A first look without the lock, so that a wrong command line makes no folder.
     const auto look = [&]() -> Result<void> {
         auto record = read_record(place_.folder);

@@ -26,6 +26,7 @@ struct UpOptions {
     std::chrono::milliseconds timeout = std::chrono::minutes(10);
     int against = 0;  // the revision that a change is based on; 0: see the file's first line
     ConfirmFlags confirmed = {};
+    bool allow_downgrade = false;
 };
 
 }  // namespace ballast::cli

@@ -25,7 +25,8 @@ int run_up_command(const Reader& read, const ClusterChoice& /*choice*/, Terminal
                    .allow_unavailable = read.flag("allow-unavailable"),
                    .timeout = read.duration("timeout"),
                    .against = read.integer("against").value_or(0),
-                   .confirmed = read_confirm_flags(read)},
+                   .confirmed = read_confirm_flags(read),
+                   .allow_downgrade = read.flag("allow-downgrade")},
                   terminal);
 }
 
@@ -87,6 +88,9 @@ CommandSpec up_spec() {
               .value = flag(),
               .help = "Restart JVMs whose ballast-init has exited, even if that makes partitions "
                       "or a single ZooKeeper server unavailable, or if the impact is unknown"},
+             {.name = "allow-downgrade",
+              .value = flag(),
+              .help = "Start the cluster although a newer version of Ballast has run it"},
              {.name = "against",
               .value = integer("N", 1, kMaxRevision),
               .help = "Change the configuration only if N is the current revision (default: refuse "

@@ -76,6 +76,8 @@ Json::Value to_json_value(const HostPrograms& programs) {
     out["installed"] = programs.installed;
     out["agent"] = programs.agent;
     out["agent_sha256"] = programs.agent_sha256;
+    out["service_outdated"] = programs.is_service_outdated;
+    out["coordinator_sha256"] = programs.coordinator_sha256;
     return out;
 }
 
@@ -104,6 +106,8 @@ Result<HostReport> parse_host_report(const JsonView& view) {
         TRY(report.ballast.installed, programs.string_or("installed", ""));
         TRY(report.ballast.agent, programs.string_or("agent", ""));
         TRY(report.ballast.agent_sha256, programs.string_or("agent_sha256", ""));
+        TRY(report.ballast.is_service_outdated, programs.boolean_or("service_outdated", false));
+        TRY(report.ballast.coordinator_sha256, programs.string_or("coordinator_sha256", ""));
     }
     if (java < 0 || java > kHighestJava || report.problem.size() > kLongestProblem ||
         std::max({report.kafka_versions.size(), report.done.size(), report.running.size()}) >

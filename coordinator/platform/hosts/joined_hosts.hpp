@@ -51,6 +51,9 @@ struct HostPrograms {
     std::string installed = {};  // the version of the programs on the disk
     std::string agent = {};      // the path of the installed agent
     std::string agent_sha256 = {};
+    // A host service before 0.4.0 reports neither of these.
+    bool is_service_outdated = false;     // Its program differs from the installed one.
+    std::string coordinator_sha256 = {};  // of the installed coordinator
 };
 Json::Value to_json_value(const HostPrograms& programs);
 

@@ -24,6 +24,7 @@
 #include "common/document/secrets.hpp"
 #include "common/net/blocking.hpp"
 #include "common/net/run_here.hpp"
+#include "coordinator/plan/controller_switch.hpp"
 #include "coordinator/plan/document_steps.hpp"
 #include "coordinator/platform/kubernetes/broker_racks.hpp"
 #include "coordinator/platform/kubernetes/chart_declarations.hpp"
@@ -379,7 +380,7 @@ class KubernetesPlatform final : public Platform {
                  .next_step = "correct your values and run `helm upgrade` with -f",
                  .outlook = Notice::Outlook::refused});
         } else {
-            CO_TRY_VOID(co_await store_controller_settings(wanted->document, coordinator));
+            CO_TRY_VOID(co_await store_without_restart(wanted->document, coordinator));
             notices = co_await look_at_wish(*wanted, coordinator);
             CO_TRY_VOID(co_await follow_declarations(notices, coordinator));
             if (const auto& keys = chart_->literal_secrets(); !keys.empty()) {
@@ -411,23 +412,31 @@ class KubernetesPlatform final : public Platform {
         });
     }
 
-    // The first dedicated controllers start with the chart's JVM settings. No running node uses
-    // them.
-    net::awaitable<Result<void>> store_controller_settings(const document::Document& wanted,
-                                                           const Coordinator& coordinator) {
-        if (!is_combined(present_document()) || keeper_->born() == nullptr ||
-            coordinator.active() != nullptr) {
+    // No running node changes for these: the listeners that a restored state has missed, and the
+    // chart's JVM settings, with which the first dedicated controllers start.
+    net::awaitable<Result<void>> store_without_restart(const document::Document& wanted,
+                                                       const Coordinator& coordinator) {
+        if (keeper_->born() == nullptr || coordinator.active() != nullptr) {
             co_return Result<void>{};
         }
-        co_return co_await run_blocking(coordinator.disk, [&] {
-            const auto present = present_document();
-            auto next = present;
+        const auto present = present_document();
+        auto next = with_running_listeners(present, coordinator.view()).value_or(present);
+        if (is_combined(present)) {
             next.controllers.jvm.heap = wanted.controllers.jvm.heap;
             next.controllers.jvm.options = wanted.controllers.jvm.options;
             next.controllers.memory = wanted.controllers.memory;
-            return document::changes(present, next).empty() ? Result<void>()
-                                                            : accept_document(next, {});
-        });
+        }
+        if (document::changes(present, next).empty()) {
+            co_return Result<void>{};
+        }
+        CO_TRY_VOID(
+            co_await run_blocking(coordinator.disk, [&] { return accept_document(next, {}); }));
+        if (next.security.replication_port != present.security.replication_port) {
+            coordinator.tell(
+                "adopted the inter-broker listeners that the nodes use, because the "
+                "stored configuration was from before a switch of tls.replication");
+        }
+        co_return Result<void>{};
     }
 
     // What the chart wants, and the cluster has not.

@@ -4,6 +4,7 @@
 #include <json/value.h>
 
 #include "common/agent_api/at_once.hpp"
+#include "common/agent_api/stop_purpose.hpp"
 #include "common/base/json.hpp"
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/admin/node_choice.hpp"
@@ -30,14 +31,18 @@ Result<ActionReport> stop_for_maintenance(const ActionContext& context, const Op
     const auto& goal = operation.staged->goal;
     TRY(const auto nodes, choose_nodes(context.cluster.nodes, action.nodes));
     TRY(const auto agents, operator_agents(context.cluster.folder));
+    const auto report = agent_api::ask_nodes(agents, nodes).front();
     // The action may have waited for a thread since the stage's own check.
-    if (SystemClock().steady() - context.view.now > context.view.fresh ||
+    if (!report || !report->run_wanted() ||
+        SystemClock().steady() - context.view.now > context.view.fresh ||
         may_stop(context.view, action.nodes,
                  {.allow_unavailable = goal.allow_unavailable, .by_role = true})
                 .answer != Answer::yes) {
         return ActionReport{.pending = "the safety check is repeated"};
     }
-    auto command = agent_api::make_command(agent_api::Verb::stop, maintenance_reason(goal.host));
+    auto command =
+        agent_api::make_command(agent_api::Verb::stop, agent_api::maintenance_reason(goal.host));
+    set_stop_purpose(command, agent_api::for_maintenance(goal.host), *report);
     if (const auto& jvm = find_node(context.view, action.nodes.front())->incarnation;
         !jvm.empty()) {
         command.expected_incarnation = jvm;
@@ -49,7 +54,7 @@ Result<ActionReport> stop_for_maintenance(const ActionContext& context, const Op
 // The host may still be booting. A node that somebody else has stopped stays stopped.
 Result<ActionReport> start_after_maintenance(const ActionContext& context,
                                              const Operation& operation, const Action& action) {
-    const auto reason = maintenance_reason(operation.staged->goal.host);
+    const auto& host = operation.staged->goal.host;
     TRY(const auto agents, operator_agents(context.cluster.folder));
     ActionReport report;
     for (const auto& node : context.cluster.nodes) {
@@ -61,9 +66,10 @@ Result<ActionReport> start_after_maintenance(const ActionContext& context,
             report.pending = fmt::format("the agent of {} is not responding", node.name);
         } else if (!seen->run_wanted() && seen->code != "STOPPED_ON_PURPOSE") {
             report.pending = node.name + " is still shutting down";
-        } else if (!seen->run_wanted() && seen->reason.ends_with(reason)) {
-            const auto command =
-                agent_api::make_command(agent_api::Verb::start, "the " + reason + " has ended");
+        } else if (stop_purpose(*seen) == agent_api::for_maintenance(host)) {
+            const auto command = agent_api::make_command(
+                agent_api::Verb::start,
+                "the " + agent_api::maintenance_reason(host) + " has ended");
             if (const auto started = give_maintenance_command(agents, node, command); !started) {
                 report.pending = fmt::format("{}: {}", node.name, started.error().message);
             }

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "common/agent_api/at_once.hpp"
+#include "common/agent_api/stop_purpose.hpp"
 #include "common/agent_api/symptoms.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
@@ -25,7 +26,6 @@ using agent_api::MetadataLogReport;
 
 constexpr std::chrono::seconds kReadsMetadataLog{20};
 constexpr std::chrono::seconds kCopiesAtOnce{10};
-constexpr const char* kRecoveryReason = "the controller quorum is being recovered";
 
 Result<std::string> ask_recovering_node(const ActionContext& context, const std::string& name,
                                         const http::ClientRequest& request) {
@@ -93,7 +93,8 @@ Result<bool> stop_controller(const ActionContext& context, const std::string& na
     if (!report.run_wanted()) {
         return report.state == "STOPPED";
     }
-    auto command = agent_api::make_command(agent_api::Verb::stop, kRecoveryReason);
+    auto command = agent_api::make_command(agent_api::Verb::stop, agent_api::kRecoveryReason);
+    set_stop_purpose(command, agent_api::kForQuorumRecovery, report);
     command.force_after =
         std::chrono::seconds{nodes.front().role == Role::kafka && report.ready ? 180 : 15};
     command.epoch = std::max<std::uint64_t>(report.epoch, 1);
@@ -127,7 +128,8 @@ Result<void> start_controller(const ActionContext& context, const NodeIdentity& 
                     kPlatformBusy);
     }
     const auto order = [&](agent_api::Verb verb) {
-        return order_controller(*agents, node, agent_api::make_command(verb, kRecoveryReason));
+        return order_controller(*agents, node,
+                                agent_api::make_command(verb, agent_api::kRecoveryReason));
     };
     auto started = order(agent_api::Verb::start);
     if (started || started.error().code != "OPERATION_OWNS_NODE") {
@@ -147,8 +149,9 @@ Result<ActionReport> start_controllers(const ActionContext& context, const Opera
     for (std::size_t i = 0; i < nodes.size(); ++i) {
         if (!reports[i]) {
             outcome = std::unexpected(in_context(reports[i].error(), nodes[i].name));
-        } else if (!reports[i]->run_wanted() && (action.name == kStartControllers ||
-                                                 reports[i]->reason.contains(kRecoveryReason))) {
+        } else if (!reports[i]->run_wanted() &&
+                   (action.name == kStartControllers ||
+                    stop_purpose(*reports[i]) == agent_api::kForQuorumRecovery)) {
             if (const auto started = start_controller(context, nodes[i]); !started) {
                 outcome = std::unexpected(started.error());
             }

@@ -11,6 +11,7 @@
 #include "coordinator/guard/effect.hpp"
 #include "coordinator/operations/next_document.hpp"
 #include "coordinator/plan/change_gate.hpp"
+#include "coordinator/plan/controller_switch.hpp"
 #include "coordinator/plan/document_steps.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/revision_text.hpp"
@@ -297,6 +298,14 @@ net::awaitable<Gated<OperationRequest>> settle_document(GateParts& parts, Operat
         co_return refused({ErrorKind::refused,
                            stale + ". Set /against to the current revision to apply it anyway",
                            "CHANGED_MEANWHILE"});
+    }
+    if (const auto view = parts.view(); view && view->own.deployment == Deployment::kubernetes &&
+                                        with_running_listeners(present, *view)) {
+        co_return refused({ErrorKind::refused,
+                           "the stored configuration is from before a switch of tls.replication; "
+                           "the coordinator adopts the nodes' listeners once no operation is "
+                           "unfinished, so try again then",
+                           "NOT_KNOWN"});
     }
     if (scaled && request.accepts_scale) {
         auto body =

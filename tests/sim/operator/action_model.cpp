@@ -126,7 +126,7 @@ Result<ActionReport> CoordinatorModel::act(const Operation& operation, const Act
         return act_on_recovery(goal, name);
     }
     if (operation.work.kind == OperationKind::maintenance) {
-        return act_on_maintenance(action);
+        return act_on_maintenance(operation.staged->goal, action);
     }
     if (operation.work.kind != OperationKind::scale) {
         return rotate(name);

@@ -126,10 +126,14 @@ void ClusterModel::end_session(int id) {
     }
 }
 
-void ClusterModel::replicate(Partition& partition) {
+void ClusterModel::replicate(const std::string& topic, Partition& partition) {
+    const auto is_damaged = [&](int id) {
+        const auto node = nodes_.find(name_of(Role::kafka, id));
+        return node != nodes_.end() && node->second.damaged_topic == topic;
+    };
     for (const auto id : partition.replicas) {
         if (!partition.isr.contains(id) && broker_serves(id) && broker_serves(partition.leader) &&
-            random_.chance(40)) {
+            random_.chance(40) && !is_damaged(id)) {
             partition.isr.insert(id);
         }
     }
@@ -169,7 +173,7 @@ void ClusterModel::pass_second() {
     std::erase_if(sessions_, [](const auto& session) { return session.second <= 0; });
     for (auto& [name, partitions] : topics_) {
         for (auto& partition : partitions) {
-            replicate(partition);
+            replicate(name, partition);
         }
     }
 }

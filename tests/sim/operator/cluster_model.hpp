@@ -63,6 +63,8 @@ class ClusterModel {
         std::int64_t joined_epoch = 0;
         bool is_stopped = false;  // Its agent runs, but keeps the JVM down.
         Crashes crash = {};
+        std::string stopped_for = {};
+        std::string damaged_topic = {};  // Its replicas of this topic never catch up.
 
         bool is_up() const {
             return runs && !is_stopped && starts_in == 0 && stops_in == 0 && !crash.has_no_jvm();
@@ -139,7 +141,10 @@ class ClusterModel {
     // Hosts and their maintenance are in maintenance_model.cpp.
     std::vector<std::string> nodes_on(int host) const;
     void switch_off(int host);
-    void stop_for_maintenance(const std::string& name);
+    void stop_for_maintenance(const std::string& name, const std::string& host);
+    void stop_by_hand(const std::string& name);
+    void damage_replicas(const std::string& name);
+    void repair_replicas(const std::string& name) { nodes_.at(name).damaged_topic.clear(); }
 
     // Dynamic settings, and the values that crash brokers, are in settings_model.cpp.
     bool has_bad_settings = false;
@@ -238,7 +243,7 @@ class ClusterModel {
     void start_jvm(Node& node);
     void end_session(int id);
     void leave_isr(Partition& partition) const;
-    void replicate(Partition& partition);
+    void replicate(const std::string& topic, Partition& partition);
     void check_may_stop(const std::string& name);
     void check_not_outdated();
     void check_not_replaced();

@@ -51,7 +51,7 @@ class CoordinatorModel {
     // These are in maintenance_model.cpp. The first two return the state that the API reports.
     std::string start_maintenance(int host);
     std::string end_maintenance(int host);
-    void heal();
+    std::vector<coordinator::Finding> heal();
 
     const coordinator::OperationBook& book() const { return process_.book; }
     // Whether the journal has work that applying the configuration again would not make up for.
@@ -120,7 +120,8 @@ class CoordinatorModel {
     Result<coordinator::ActionReport> act_on_recovery(const coordinator::Goal& goal,
                                                       std::string_view action);
 
-    Result<coordinator::ActionReport> act_on_maintenance(const coordinator::Action& action);
+    Result<coordinator::ActionReport> act_on_maintenance(const coordinator::Goal& goal,
+                                                         const coordinator::Action& action);
 
     // These are in action_model.cpp.
     Result<coordinator::ActionReport> act(const coordinator::Operation& operation,

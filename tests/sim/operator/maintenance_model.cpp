@@ -3,8 +3,10 @@
 
 #include <algorithm>
 
+#include "common/agent_api/stop_purpose.hpp"
 #include "common/document/members.hpp"
 #include "coordinator/plan/may_stop.hpp"
+#include "coordinator/plan/verdict.hpp"
 #include "coordinator/reconcile/maintenance_stages.hpp"
 #include "coordinator/reconcile/reconcile.hpp"
 #include "tests/sim/operator/coordinator_model.hpp"
@@ -15,12 +17,18 @@ using namespace coordinator;
 
 namespace {
 
-// Only maintenances stop nodes here.
-ClusterView view_with_reasons(ClusterView view, int host) {
-    for (auto& node : view.nodes) {
-        node.reason = maintenance_reason(std::to_string(host));
+// An administrator who cancels a maintenance releases the cluster on purpose.
+void check_no_other_host_is_down(ClusterModel& cluster, const OperationBook& book,
+                                 const std::string& host) {
+    for (const auto& [name, node] : cluster.nodes()) {
+        const auto other = agent_api::host_in_maintenance(node.stopped_for);
+        if (node.is_stopped && !other.empty() && other != host) {
+            const auto* const last = last_maintenance(book, other);
+            cluster.require(
+                last == nullptr || (last->state == OperationState::cancelled && last->code.empty()),
+                "one_host_down", fmt::format("host {} stops beside {}", host, name));
+        }
     }
-    return view;
 }
 
 }  // namespace
@@ -42,7 +50,23 @@ void ClusterModel::switch_off(int host) {
     }
 }
 
-void ClusterModel::stop_for_maintenance(const std::string& name) {
+void ClusterModel::stop_by_hand(const std::string& name) {
+    auto& node = nodes_.at(name);
+    end_session(node.id);
+    node.is_stopped = true;
+    node.stopped_for.clear();
+}
+
+void ClusterModel::damage_replicas(const std::string& name) {
+    auto& node = nodes_.at(name);
+    for (const auto& [topic, partitions] : topics_) {
+        if (std::ranges::count(partitions.front().replicas, node.id) > 0) {
+            node.damaged_topic = topic;
+        }
+    }
+}
+
+void ClusterModel::stop_for_maintenance(const std::string& name, const std::string& host) {
     check_may_stop(name);
     auto& node = nodes_.at(name);
     if (node.role == Role::kafka && node.is_up()) {
@@ -58,9 +82,10 @@ void ClusterModel::stop_for_maintenance(const std::string& name) {
         end_session(node.id);
     }
     node.is_stopped = true;
+    node.stopped_for = agent_api::for_maintenance(host);
 }
 
-Result<ActionReport> CoordinatorModel::act_on_maintenance(const Action& action) {
+Result<ActionReport> CoordinatorModel::act_on_maintenance(const Goal& goal, const Action& action) {
     if (action.name == kEndDrain) {
         if (const auto* const drain = book().find(action.nodes.front()); keeps_drained(*drain)) {
             TRY_VOID(steer(drain->id, event_that_ends(*drain)));
@@ -73,16 +98,17 @@ Result<ActionReport> CoordinatorModel::act_on_maintenance(const Action& action) 
     }
     if (action.name == kStopForMaintenance) {
         if (may_stop(current_view(), action.nodes, {.by_role = true}).answer == Answer::yes) {
-            cluster_.stop_for_maintenance(action.nodes.front());
+            check_no_other_host_is_down(cluster_, book(), goal.host);
+            cluster_.stop_for_maintenance(action.nodes.front(), goal.host);
         }
         return ActionReport{.pending = "the command was sent"};
     }
     ActionReport report;
     for (const auto& name : action.nodes) {
-        if (cluster_.nodes().at(name).runs) {
-            cluster_.set_stopped(name, false);
-        } else {
+        if (const auto& node = cluster_.nodes().at(name); !node.runs) {
             report.pending = "the agent is not responding";
+        } else if (node.stopped_for == agent_api::for_maintenance(goal.host)) {
+            cluster_.set_stopped(name, false);
         }
         crash_point();
     }
@@ -95,6 +121,9 @@ std::string CoordinatorModel::start_maintenance(int host) {
         last != nullptr && !is_over(last->state)) {
         (void)steer(last->id, OperationEvent::resume);
         return maintenance_status(*last).state;
+    }
+    if (other_host_in_the_way(current_view(), book(), name)) {
+        return "waiting";
     }
     const auto goal = maintenance_goal(current_view(), name, cluster_.nodes_on(host), false);
     return goal && begin({.work = {.kind = OperationKind::maintenance},
@@ -113,8 +142,8 @@ std::string CoordinatorModel::end_maintenance(int host) {
         (void)steer(last->id, OperationEvent::resume);
         return "starting";
     }
-    const auto goal = leftover_goal(view_with_reasons(current_view(), host), book(),
-                                    std::to_string(host), cluster_.nodes_on(host));
+    const auto goal =
+        leftover_goal(current_view(), book(), std::to_string(host), cluster_.nodes_on(host));
     if (goal) {
         (void)begin({.work = {.kind = OperationKind::maintenance},
                      .staged = plan_stages(OperationKind::maintenance, *goal)});
@@ -122,8 +151,8 @@ std::string CoordinatorModel::end_maintenance(int host) {
     return !goal && goal.error().code == "NOTHING_TO_DO" ? "ended" : "waiting";
 }
 
-// The real view keeps the last report of an agent that has fallen silent.
-void CoordinatorModel::heal() {
+// Returns what `health` says. The real view keeps the last report of an agent that is silent.
+std::vector<Finding> CoordinatorModel::heal() {
     auto view = current_view();
     for (auto& node : view.nodes) {
         auto& last = process_.last_reports.try_emplace(node.name, node).first->second;
@@ -136,6 +165,10 @@ void CoordinatorModel::heal() {
                          name + " is in maintenance");
         ++counts_[begin(*step.request) ? "self-healing begun" : "self-healing refused"];
     }
+    view.own.in_maintenance = nodes_in_maintenance(book());
+    view.notices = maintenance_notices(book(), cluster_.wall());
+    view.notices.insert(view.notices.end(), step.notices.begin(), step.notices.end());
+    return judge(view).findings;
 }
 
 }  // namespace ballast::sim::operators

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/agent_api/symptoms.hpp"
 #include "tests/sim/operator/cluster_model.hpp"
 #include "tests/sim/operator/listener_model.hpp"
 
@@ -107,6 +108,15 @@ ClusterView ClusterModel::view() const {
             seen.state = "STOPPED";
             seen.intent = "stopped";
             seen.incarnation.clear();
+            seen.stopped_for = node.stopped_for;
+            seen.next_step = "ballast node start " + name;  // An older agent always says this.
+        }
+        if (!node.damaged_topic.empty()) {
+            seen.symptoms = std::make_shared<agent_api::Symptoms>(agent_api::Symptoms{
+                .found = {{.code = agent_api::kReplicationFailed,
+                           .severity = agent_api::kWarning,
+                           .reason = "it has stopped replicating",
+                           .next_step = "ballast node replace-replica " + name}}});
         }
         seen.drains_digest = node.drains_digest;
         seen.epoch = node.epoch;

@@ -21,6 +21,7 @@ std::string planted(std::string text) {
 }
 
 const Planted kPlanted[] = {
+    {TextKind::log, "RequestHeader(apiKey=FETCH) apiKey=%s\n", "FETCH"},
     {TextKind::properties, "ssl.keystore.password=%s\nport=1\n", "ssl.keystore.password=[masked]"},
     {TextKind::properties, "ssl.key.password : %s\nport=1\n", "port=1"},
     {TextKind::properties, "ssl.truststore.password %s\nport=1\n", "port=1"},
@@ -92,6 +93,7 @@ TEST(SecretMask, LeavesTheRestAsItIs) {
          {"a=1\nb: 2\n", "-----BEGIN CERTIFICATE-----\nMIIE\n-----END CERTIFICATE-----\n",
           "javax.security.auth.login.CredentialExpiredException: since noon\n",
           "tickTime=2000\n\tat kafka.Kafka.main(Kafka.scala:1)\n", "listeners=PLAINTEXT://a:9092\n",
+          "RequestHeader(apiKey=FETCH, apiVersion=17)\n",
           "\"main\" #1 prio=5 os_prio=0 cpu=1.00ms\n"}) {
         EXPECT_EQ(mask.mask(text, TextKind::log), text);
     }

@@ -23,6 +23,7 @@
 #include "coordinator/platform/hosts/host_nodes.hpp"
 #include "coordinator/platform/hosts/stored_state.hpp"
 #include "coordinator/platform/placed_cluster.hpp"
+#include "coordinator/state/newest_version.hpp"
 #include "coordinator/upkeep/backup_keeper.hpp"
 #include "coordinator/upkeep/certificate_keeper.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
@@ -199,6 +200,40 @@ TEST_F(JoinedHosts, AnUnchangedAssignmentIsNotSentAgain) {
     EXPECT_TRUE(first.isMember("assignment"));
     body["version"] = first["version"];
     EXPECT_FALSE(as_host("b")("assignment", body).value().isMember("assignment"));
+}
+
+TEST_F(JoinedHosts, ARequestToUpdateExpiresAndGoesBackOnlyOnPurpose) {
+    join_all({"b"});
+    Json::Value pull;
+    pull["report"] = to_json_value(HostReport{});
+    const auto asked = [&] { return as_host("b")("assignment", pull).value()["update_to"]; };
+    const auto run = home_.coordinator().run();
+    ASSERT_TRUE(make_folders(run) && write_file_durably(run / "update-to", "0.4.0"));
+    EXPECT_EQ(asked(), "") << "0.3.0 has left that file";
+    Json::Value body;
+    body["version"] = "0.1.9";
+    EXPECT_THAT(error_of(call(request_update, body)), HasSubstr("/allow_downgrade"));
+    body["allow_downgrade"] = true;
+    ASSERT_EQ(error_of(call(request_update, body)), "");
+    EXPECT_EQ(asked(), "0.1.9");
+    EXPECT_FALSE(is_present(run / "update-to"));
+    body["at"] = to_rfc3339(SystemClock().wall() - std::chrono::minutes{6});
+    ASSERT_TRUE(write_file_durably(run / "update-request.json", to_json(body)));
+    EXPECT_EQ(asked(), "");
+}
+
+TEST_F(JoinedHosts, AHostObeysAnUpdateOnceAndRemembersItsNewestVersion) {
+    join_all({"b"});
+    ASSERT_TRUE(write_file_durably(host("b").root / "host-service/newest-version", "9.10.0\n"));
+    ASSERT_TRUE(remember_version(host("b"), VersionRecord::host_service));
+    EXPECT_THAT(error_of(check_not_downgraded(host("b"), "up")), HasSubstr("Ballast 9.10.0"));
+    UpdateOrder order{.id = "first", .version = "9.9.0"};
+    EXPECT_EQ(take_update_order(order, "9.10.0", host("b")), false);
+    EXPECT_THAT(error_of(take_update_order(order, "9.9.0", host("b"))), HasSubstr("--allow-down"));
+    order.allows_downgrade = true;
+    EXPECT_EQ(take_update_order(order, "9.9.0", host("b")), true);
+    EXPECT_EQ(take_update_order(order, "9.9.0", host("b")), false);
+    EXPECT_EQ(newest_version(host("b")), "9.9.0");
 }
 
 TEST_F(JoinedHosts, BundlesControlTheNodesUntilAllHostsHaveJoined) {

@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 #include <signal.h>
 
+#include "common/agent_api/stop_purpose.hpp"
 #include "tests/unit/node/node_simulation.hpp"
 
 namespace ballast::agent {
@@ -9,6 +10,24 @@ namespace {
 
 using test::NodeSimulation;
 using ::testing::HasSubstr;
+
+TEST(Node, KnowsWhatItWasStoppedForWhateverTheReasonSays) {
+    const auto reason = agent_api::maintenance_reason("b");
+    NodeSimulation sim(NodeSimulation::stopped(reason));  // as 0.3.0 has stored it
+    sim.node.on_no_jvm(NodeSimulation::kInit);
+    EXPECT_EQ(stop_purpose(sim.node.report()), "maintenance:b");
+    const auto purpose_after = [&](const char* purpose, const agent_api::NodeReport& report) {
+        Command stop{.id = "s", .verb = Verb::stop, .reason = reason};
+        set_stop_purpose(stop, purpose, report);
+        sim.node.record(agent_api::parse_command(to_json(stop)).value(), "ops");
+        return stop_purpose(sim.node.report());
+    };
+    EXPECT_EQ(purpose_after("", sim.node.report()), "");
+    EXPECT_EQ(purpose_after("maintenance:c", sim.node.report()), "maintenance:c");
+    EXPECT_EQ(purpose_after("", {}), "maintenance:b") << "as 0.3.0 sends it";
+    sim.command(Verb::start);
+    EXPECT_EQ(sim.node.report().stopped_for, "");
+}
 
 TEST(Node, BelongsToAnOperationFromItsRestartUntilItServesOrWaitsForAPerson) {
     const Command stop{.id = "s", .verb = Verb::stop};

@@ -45,7 +45,7 @@ const std::vector<CauseCase> kCauseCases{
      .stopped = {"kafka-2"},
      .change =
          [](ClusterView& view) {
-             view.notices = {{.code = "DEAD_BROKER_REPLICAS", .message = "kafka-2 is down"},
+             view.notices = {{.code = "DEAD_BROKER_REPLICAS", .nodes = {"kafka-2"}},
                              {.code = "BACKUP_FAILED", .message = "kafka-2 is not the reason"}};
          },
      .causes = {{"AT_MIN_ISR", "NODE_NOT_READY kafka-2"},

@@ -173,6 +173,33 @@ TEST(ControllerSwitch, NeverHoldsUpARepairOrAnotherChange) {
     EXPECT_THAT(controller_switch_blockers(view, kraft_cluster(false), {"kafka-1"}), IsEmpty());
 }
 
+TEST(ControllerSwitch, AdoptsOnlyTheClosedSwitchOnWhichTheVotersAgree) {
+    const auto before = kraft_cluster(false);
+    const auto steps = switch_steps(before, true);
+    // Each voter runs the step with that index, or the stored configuration (-1), or is down (-2).
+    const auto adopted = [&](const document::Document& stored, const std::vector<int>& runs) {
+        auto view = test::quorum_of(3, 3, {});
+        for (std::size_t i = 0; i < runs.size(); ++i) {
+            view.nodes[i].ready = runs[i] != -2;
+            if (runs[i] >= 0) {
+                view.strays.nodes.push_back(
+                    {.name = view.nodes[i].name,
+                     .runs = std::make_shared<document::Document>(
+                         steps.at(static_cast<std::size_t>(runs[i])).document)});
+            }
+        }
+        return document::revision(with_running_listeners(stored, view).value_or(stored));
+    };
+    const auto after = document::revision(steps[2].document);
+    EXPECT_EQ(adopted(before, {2, 2, 2}), after);
+    EXPECT_EQ(adopted(before, {2, 2, -2}), after);
+    EXPECT_EQ(adopted(steps[0].document, {2, 2, 2}), after);
+    for (const auto& runs : {std::vector{2, 2, -1}, {2, -2, -2}, {0, 0, 0}, {1, 1, 1}, {2, 2, 1}}) {
+        EXPECT_EQ(adopted(before, runs), document::revision(before));
+    }
+    EXPECT_NE(adopted(steps[1].document, {2, 2, 2}), after) << "a cancelled last step";
+}
+
 TEST(ControllerSwitch, GivesEveryOpenListenerTheSettingsOfItsPair) {
     auto from = kraft_cluster(false);
     from.kafka.config = {{"listener.name.replication.max.connections", "7"},

@@ -1,11 +1,15 @@
 #include <gmock/gmock.h>
 
+#include "coordinator/plan/verdict.hpp"
 #include "coordinator/reconcile/maintenance_stages.hpp"
 #include "coordinator/reconcile/reconcile.hpp"
 #include "tests/unit/plan/clusters.hpp"
+#include "tests/unit/plan/sick_nodes.hpp"
 
 namespace ballast::coordinator::test {
 namespace {
+
+using ::testing::HasSubstr;
 
 class Maintenance : public ::testing::Test {
   protected:
@@ -78,7 +82,7 @@ TEST_F(Maintenance, BelongsToTheAdministratorWhoRepeatsItsStart) {
 TEST_F(Maintenance, AsksForAConsentThatHasBecomeNecessary) {
     ASSERT_TRUE(begin());
     view_ = cluster_of(3, 1, {{"single", 1, {{{0}, {0}}}}});
-    EXPECT_THAT(run().message, ::testing::HasSubstr("--allow-unavailable"));
+    EXPECT_THAT(run().message, HasSubstr("--allow-unavailable"));
     EXPECT_FALSE(actions_.contains(kStopForMaintenance));
     repeat_maintenance(operation(), {.by = "host a", .allow_unavailable = true}, {});
     ASSERT_TRUE(book_.steer(operation().id, OperationEvent::resume, "host a", {}));
@@ -92,7 +96,93 @@ TEST_F(Maintenance, ElectsTheLeadersWithoutADrainAndWarnsIfTheyStayAway) {
     EXPECT_EQ(run().state, "starting");
     EXPECT_TRUE(actions_.contains(kElectOwnLeaders));
     EXPECT_THAT(run(200).message,
-                ::testing::HasSubstr("has ended; warning: other brokers still lead 1 partition"));
+                HasSubstr("has ended; warning: other brokers still lead 1 partition"));
+}
+
+TEST_F(Maintenance, HoldsTheClusterOnlyWhileTheBrokerCatchesUp) {
+    const auto fall_behind = [&](std::size_t partitions) {
+        TopicOf topic{"orders", 2, {}};
+        topic.partitions.assign(partitions, {{1, 2, 0}, {1, 2}});
+        view_.kafka.partitions = cluster_of(3, 1, {topic}).kafka.partitions;
+    };
+    ASSERT_TRUE(begin(kMaintenanceEnds));
+    for (std::size_t partitions = 9; partitions > 1; --partitions) {
+        fall_behind(partitions);
+        EXPECT_THAT(run(50).message, HasSubstr("is catching up"));
+        EXPECT_NE(book_.active(), nullptr);
+    }
+    EXPECT_THAT(run(2000).message, HasSubstr("still out of sync in 2 partitions (orders-0"));
+    EXPECT_EQ(book_.active(), nullptr);
+    memory_ = {};  // The coordinator restarts.
+    run(1);
+    EXPECT_EQ(book_.active(), nullptr);
+    EXPECT_TRUE(other_host_in_the_way(view_, book_, "b")) << "it may only be slow";
+    give_symptom(node(view_, "kafka-0"), {.code = agent_api::kReplicationFailed});
+    EXPECT_FALSE(other_host_in_the_way(view_, book_, "b"));
+    EXPECT_FALSE(maintenance_goal(view_, "b", {"kafka-1"}, false)) << "may-stop refuses";
+    fall_behind(0);
+    EXPECT_EQ(run().state, "ended");
+}
+
+TEST_F(Maintenance, NamesTheBrokerThatALeaderlessPartitionLacks) {
+    view_ = cluster_of(3, 1, {{"pair", 1, {{{0, 2}, {}}}}});
+    take_down(view_, "kafka-2");
+    node(view_, "kafka-2").intent = "stopped";
+    ASSERT_TRUE(begin(kMaintenanceEnds));
+    EXPECT_THAT(run(30).message, HasSubstr("pair-0 has no leader, because kafka-2 is down; run "
+                                           "`ballast node start kafka-2`"));
+    const auto notice = maintenance_notices(book_, {}).at(0);
+    EXPECT_TRUE(notice.degrades);
+    EXPECT_THAT(notice.next_step, HasSubstr("ballast node start kafka-2"));
+    EXPECT_THAT(cancel_consequence(*operation().staged), HasSubstr("keep running"));
+}
+
+TEST_F(Maintenance, LetsARepairRunButNoOtherHostWhileItsNodeCannotStart) {
+    take_down(view_, "kafka-0");
+    node(view_, "kafka-0").state = "HELD";
+    ASSERT_TRUE(begin(kMaintenanceEnds));
+    EXPECT_THAT(run(30).message, HasSubstr("kafka-0 is HELD"));
+    EXPECT_EQ(book_.obstacle_to({.work = {.kind = OperationKind::apply}}), nullptr);
+    EXPECT_THAT(other_host_in_the_way(view_, book_, "b").value_or(""), HasSubstr("host a"));
+}
+
+TEST_F(Maintenance, ABlockedStartUndoesItselfAndQueuesAgainOnlyAFewTimes) {
+    view_ = cluster_of(3, 1, {{"orders", 2, {{{0, 1, 2}, {0, 1}}}}});
+    take_down(view_, "kafka-2");
+    for (const auto* const state : {"waiting", "waiting", "waiting", "failed"}) {
+        ASSERT_TRUE(begin());
+        EXPECT_EQ(run().state, "stopping");
+        const auto status = run(40);
+        EXPECT_EQ(status.state, state);
+        EXPECT_THAT(status.message, HasSubstr("orders-0"));
+        EXPECT_EQ(book_.active(), nullptr);
+    }
+    EXPECT_FALSE(actions_.contains(kStopForMaintenance));
+}
+
+TEST_F(Maintenance, SaysThatANodeWhichAPersonStoppedStaysSo) {
+    set_broker("stopped", "");
+    ASSERT_TRUE(begin(kMaintenanceEnds));
+    EXPECT_THAT(run().message, HasSubstr("has ended; warning: kafka-0 stays stopped"));
+}
+
+TEST_F(Maintenance, HealthAdvisesItsEndInsteadOfAStart) {
+    view_ = quorum_of(3, 3, {{"orders", 2, {{{0, 1, 2}, {1, 2}}}}});
+    take_down(view_, "kafka-0");
+    set_broker("stopped", "");
+    ASSERT_TRUE(begin());
+    view_.own.in_maintenance = nodes_in_maintenance(book_);
+    for (const bool is_switched_off : {false, true}) {
+        node(view_, "kafka-0").heard = is_switched_off ? std::nullopt : std::optional(view_.now);
+        view_.kafka.quorum.voters[0].follows = false;
+        auto findings = judge(view_).findings;
+        std::erase_if(findings, [](const auto& one) { return one.severity != Severity::warning; });
+        EXPECT_GE(findings.size(), 3U);
+        for (const auto& finding : findings) {
+            EXPECT_THAT(finding.next_step, HasSubstr("`ballast maintenance end a`"))
+                << finding.code;
+        }
+    }
 }
 
 TEST_F(Maintenance, OnlyEndsBesideARebalanceAndNeverBesideARecovery) {

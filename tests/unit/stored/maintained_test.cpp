@@ -6,6 +6,7 @@
 
 #include "agent/node/accepted_document.hpp"
 #include "agent/node/journal.hpp"
+#include "common/agent_api/stop_purpose.hpp"
 #include "common/document/brokers_listeners.hpp"
 #include "common/document/listener_pairs.hpp"
 #include "coordinator/admin/declared/declared_state.hpp"
@@ -83,7 +84,10 @@ TEST_F(StoredMaintenance, TheMaintenanceStillHoldsItsHost) {
     EXPECT_EQ(drained_brokers(book).size(), 1U);
     const auto intent = agent::load_journal(folder_.node("kafka-2").journal()).value().intent;
     EXPECT_FALSE(intent.run);
-    EXPECT_EQ(intent.reason, "maintenance of host c");
+    EXPECT_EQ(
+        agent_api::stop_purpose(
+            {.reason = intent.reason, .intent = "stopped", .stopped_for = intent.stopped_for}),
+        agent_api::for_maintenance("c"));
 }
 
 }  // namespace

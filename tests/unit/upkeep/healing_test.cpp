@@ -57,6 +57,15 @@ TEST(Healing, WhenOffHealthNamesTheCommand) {
     EXPECT_THAT(step.notices.at(0).next_step, ::testing::HasSubstr("rebalance --leave kafka-3"));
 }
 
+TEST(Healing, AdvisesAReplacementIfNoOtherBrokerCanTakeTheReplicas) {
+    HealingCluster cluster;
+    cluster.after.reset();
+    cluster.view.kafka.partitions =
+        cluster_of(4, 1, {{"orders", 2, {{{0, 1, 2, 3}, {0, 1, 2}}}}}).kafka.partitions;
+    EXPECT_THAT(cluster.run(2).notices.at(0).next_step,
+                ::testing::HasSubstr("`ballast node replace kafka-3`"));
+}
+
 TEST(Healing, NeverActsInDoubtAndThenWaitsAgain) {
     const std::map<std::string, std::function<void(HealingCluster&)>> cases{
         {"a lost rack", [](auto& it) { it.dead().rack = "c"; }},
