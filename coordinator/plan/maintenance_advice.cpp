@@ -88,7 +88,7 @@ std::optional<Stall> find_replication_fault(const ClusterView& view, const NodeV
                                             const NamedPartitions& behind) {
     std::optional<Stall> found;
     for (const auto& finding : find_node_symptoms(view)) {
-        const Stall stall{fmt::format("{}; {}", finding.message, finding.next_step), true};
+        Stall stall{fmt::format("{}; {}", finding.message, finding.next_step), true};
         if (finding.code == agent_api::kReplicaDamaged &&
             std::ranges::find_first_of(finding.partitions.names, behind.names) !=
                 finding.partitions.names.end()) {

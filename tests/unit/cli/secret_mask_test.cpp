@@ -21,7 +21,7 @@ std::string planted(std::string text) {
 }
 
 const Planted kPlanted[] = {
-    {TextKind::log, "RequestHeader(apiKey=FETCH) apiKey=%s\n", "FETCH"},
+    {TextKind::log, "RequestHeader(apiKey=FETCH, apiVersion=17) token=%s\n", "FETCH"},
     {TextKind::properties, "ssl.keystore.password=%s\nport=1\n", "ssl.keystore.password=[masked]"},
     {TextKind::properties, "ssl.key.password : %s\nport=1\n", "port=1"},
     {TextKind::properties, "ssl.truststore.password %s\nport=1\n", "port=1"},

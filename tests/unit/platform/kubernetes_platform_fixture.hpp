@@ -128,9 +128,9 @@ class KubernetesPlatformTest : public ::testing::Test {
                          io.stop();
                      },
                  .start_anew = [&](const std::string& why) { words = {why}; },
-                 // NOLINTNEXTLINE(cppcoreguidelines-avoid-capturing-lambda-coroutines): kept there
                  .begin =
-                     [&](OperationRequest wanted) -> boost::asio::awaitable<Result<Operation>> {
+                     // NOLINTNEXTLINE(cppcoreguidelines-avoid-capturing-lambda-coroutines)
+                 [&](OperationRequest wanted) -> boost::asio::awaitable<Result<Operation>> {
                      applied_.push_back(wanted.key + "\n" + wanted.work.document.text);
                      co_return begun_;
                  },
