@@ -1,0 +1,11 @@
+ballast_test(golden_test
+  SOURCES flags_test.cpp journals_test.cpp parsing_test.cpp routes_test.cpp
+  DEPS ballast_cli ballast_coordinator_api ballast_coordinator_stage_actions)
+target_compile_definitions(golden_test PRIVATE BALLAST_GOLDEN="${CMAKE_CURRENT_SOURCE_DIR}")
+
+if(NOT BALLAST_SANITIZE)
+  add_test(NAME golden_requests_test
+    COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/requests_test.py $<TARGET_FILE:ballast>)
+  set_tests_properties(golden_requests_test PROPERTIES LABELS unit TIMEOUT 600)
+  add_dependencies(golden_test ballast)
+endif()
