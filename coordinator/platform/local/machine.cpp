@@ -56,7 +56,9 @@ std::int64_t least_room(std::filesystem::path folder, const std::filesystem::pat
         const auto usage = number_in(folder / files.usage);
         if (limit && usage) {
             const auto cache = number_after(folder / "memory.stat", files.reclaimable).value_or(0);
-            room = std::min(room, std::max<std::int64_t>(0, *limit - *usage + cache));
+            // The cache can exceed the usage, and "no limit" is close to the largest integer.
+            const auto used = std::max<std::int64_t>(0, *usage - cache);
+            room = std::min(room, std::max<std::int64_t>(0, *limit - used));
         }
         if (folder == mount || !folder.has_relative_path() || folder == folder.parent_path()) {
             return room;

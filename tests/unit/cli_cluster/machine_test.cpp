@@ -56,6 +56,16 @@ TEST_F(Memory, IsTheRoomInACgroupV1) {
     EXPECT_EQ(available_memory(root_.path()), 1023 * kMebibyte);
 }
 
+// The two files are read at different moments, and the usage is only an estimate.
+TEST_F(Memory, IsNotLimitedByAnUnlimitedCgroupWithMoreCacheThanUsage) {
+    put("proc/meminfo", "MemAvailable: 8388608 kB\n");
+    put("proc/self/cgroup", "4:memory:/b\n");
+    put("sys/fs/cgroup/memory/b/memory.limit_in_bytes", "9223372036854771712\n");
+    put("sys/fs/cgroup/memory/b/memory.usage_in_bytes", "1048576\n");
+    put("sys/fs/cgroup/memory/b/memory.stat", "total_inactive_file 2097152\n");
+    EXPECT_EQ(available_memory(root_.path()), 8192 * kMebibyte);
+}
+
 TEST(Ports, TellWhoHoldsAnAddress) {
     const int fd = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
     sockaddr_in name{};
