@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "agent/node/node.hpp"
+#include "common/agent_api/old_versions.hpp"
 #include "common/agent_api/stop_purpose.hpp"
 
 namespace ballast::agent {

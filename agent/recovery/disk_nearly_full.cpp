@@ -106,10 +106,14 @@ GiveBackReserve release_for_start(const StartFacts& facts) {
     return action;
 }
 
+bool restart_gets_reserve(const StartFacts& facts) {
+    return facts.identity.role == Role::kafka && has_floor_with_reserves(facts);
+}
+
 std::string way_out(const StartFacts& facts) {
     auto by_hand = kRemedies[facts.identity.role] +
                    "; the node starts automatically when there is enough space";
-    if (facts.identity.role != Role::kafka || !has_floor_with_reserves(facts)) {
+    if (!restart_gets_reserve(facts)) {
         return by_hand;
     }
     const auto restart = fmt::format(
@@ -161,7 +165,8 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
                               (facts.full_disk == FullDisk::failed
                                    ? "; an attempt to start with less ran out of space"
                                    : ""),
-                    .next_step = way_out(facts)},
+                    .next_step = way_out(facts),
+                    .restart_helps = restart_gets_reserve(facts)},
         .look_again = kLookAgain,
         .action = {}};
 }

@@ -7,9 +7,11 @@
 
 #include <charconv>
 #include <concepts>
+#include <map>
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "common/base/clock.hpp"
 #include "common/base/json.hpp"
@@ -24,6 +26,7 @@ template <class T>
 concept IsList = requires(T value) { value.emplace_back(); };
 template <class T>
 concept IsPlain = std::same_as<T, std::string> || std::same_as<T, bool> || std::same_as<T, double>;
+using TextMap = std::map<std::string, std::string>;
 
 class MemberWriter {
   public:
@@ -35,13 +38,22 @@ class MemberWriter {
             out_[name] = to_value(*value);
         }
     }
+    void required(const char* name, auto& value) { (*this)(name, value); }
+    void within(const char* name, int value, int /*least*/, int /*most*/) { out_[name] = value; }
+    void note_null(const char* /*name*/, bool /*is_null*/) {}
     void with_millis(const char* name, WallTime time) { out_[name] = to_rfc3339(time, true); }
     void as_hex(const char* name, std::uint64_t value) { out_[name] = fmt::format("{:#x}", value); }
 
     template <class T>
     static Json::Value to_value(T& value) {
-        if constexpr (IsPlain<T>) {
+        if constexpr (IsPlain<T> || std::same_as<T, Json::Value>) {
             return value;
+        } else if constexpr (std::same_as<T, TextMap>) {
+            Json::Value object(Json::objectValue);
+            for (const auto& [key, text] : value) {
+                object[key] = text;
+            }
+            return object;
         } else if constexpr (std::unsigned_integral<T>) {
             return Json::UInt64{value};
         } else if constexpr (std::integral<T>) {
@@ -86,6 +98,34 @@ class MemberReader {
         }
     }
     void if_any(const char* name, auto& value) { (*this)(name, value); }
+    // These two see a null, too: whoever gets the value judges it, and a map refuses it.
+    void if_any(const char* name, std::optional<Json::Value>& value) {
+        if (json_.isMember(name)) {
+            value = json_[name];
+        }
+    }
+    void if_any(const char* name, std::optional<TextMap>& value) {
+        if (json_.isMember(name)) {
+            required(name, value);
+        }
+    }
+    void required(const char* name, auto& value) {
+        if (result_) {
+            result_ = read(name, value);
+        }
+    }
+    void within(const char* name, int& value, int least, int most) {
+        const auto& number = json_[name];
+        if (number.isInt() && number.asInt() >= least && number.asInt() <= most) {
+            value = number.asInt();
+        } else if (result_) {
+            result_ = fail(ErrorKind::invalid,
+                           fmt::format("/{}: must be an integer from {} to {}", name, least, most));
+        }
+    }
+    void note_null(const char* name, bool& is_null) const {
+        is_null = json_.isMember(name) && json_[name].isNull();
+    }
     void with_millis(const char* name, WallTime& time) { (*this)(name, time); }
     // "0x5000000a2": JSON's numbers hold 53 bits.
     void as_hex(const char* name, std::uint64_t& value) {
@@ -114,6 +154,13 @@ class MemberReader {
     Result<void> read(const char* name, T& value) const {
         if constexpr (std::same_as<T, std::string>) {
             TRY(value, view_.string(name));
+        } else if constexpr (std::same_as<T, std::vector<std::string>>) {
+            TRY(value, view_.strings(name));
+        } else if constexpr (std::same_as<T, TextMap>) {
+            TRY(const auto object, view_.object(name));
+            for (const auto& key : json_[name].getMemberNames()) {
+                TRY(value[key], object.string(key.c_str()));
+            }
         } else if constexpr (std::same_as<T, bool>) {
             TRY(value, view_.boolean_or(name, false));
         } else if constexpr (std::same_as<T, double>) {

@@ -18,6 +18,7 @@ void members(auto& json, Finding& finding) {
     json("code", finding.code);
     json("reason", finding.reason);
     json("next_step", finding.next_step);
+    json.if_any("restart_helps", finding.restart_helps);
 }
 
 void members(auto& json, ActiveCondition& condition) {

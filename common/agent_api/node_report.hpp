@@ -25,6 +25,7 @@ struct Finding {
     std::string code;       // "CLUSTER_ID_MISMATCH": stable, a row of docs/reference/conditions.md
     std::string reason;     // one sentence with the facts: what is wrong
     std::string next_step;  // what a person can do; empty where Ballast goes on by itself
+    std::optional<bool> restart_helps = {};  // A requested restart gets the disk reserve.
 
     bool operator==(const Finding&) const = default;
 };

@@ -2,27 +2,21 @@
 
 #include <utility>
 
+#include "common/agent_api/old_versions.hpp"
+
 namespace ballast::agent_api {
 namespace {
 
 constexpr std::string_view kMaintenancePurpose = "maintenance:";
-constexpr std::string_view kMaintenanceReason = "maintenance of host ";
 
 }  // namespace
-
-std::string purpose_in_reason(const std::string& reason) {
-    if (const auto at = reason.rfind(kMaintenanceReason); at != std::string::npos) {
-        return for_maintenance(reason.substr(at + kMaintenanceReason.size()));
-    }
-    return reason.contains(kRecoveryReason) ? kForQuorumRecovery : "";
-}
 
 std::string for_maintenance(const std::string& host) {
     return std::string(kMaintenancePurpose) + host;
 }
 
 std::string maintenance_reason(const std::string& host) {
-    return std::string(kMaintenanceReason) + host;
+    return "maintenance of host " + host;
 }
 
 std::string host_in_maintenance(std::string_view purpose) {

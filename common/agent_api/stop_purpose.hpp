@@ -17,8 +17,6 @@ std::string maintenance_reason(const std::string& host);
 // Returns an empty name if the purpose is not a maintenance.
 std::string host_in_maintenance(std::string_view purpose);
 
-// Up to 0.3.0, a stop had only its reason.
-std::string purpose_in_reason(const std::string& reason);
 // It is empty if the node should run, or if a person or self-healing has stopped it.
 std::string stop_purpose(const NodeReport& report);
 

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "common/base/text.hpp"
+#include "common/base/units.hpp"
 
 namespace ballast {
 namespace {
@@ -46,6 +47,17 @@ std::string canonical_setting(std::string_view value) {
         items.emplace_back(java_trim(item));
     }
     return join(items, ",");
+}
+
+std::string in_kafka_units(std::string_view key, const std::string& value) {
+    auto text = trim(value);
+    if (key.ends_with(".ms")) {
+        const auto duration = parse_duration(text);
+        return duration ? std::to_string(duration->count()) : value;
+    }
+    text.remove_suffix(text.ends_with('B') ? 1 : 0);
+    const auto size = parse_size(text);
+    return key.ends_with(".bytes") && size ? std::to_string(*size) : value;
 }
 
 }  // namespace ballast

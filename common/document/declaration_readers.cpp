@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 
+#include "common/base/setting_value.hpp"
 #include "common/base/text.hpp"
 #include "common/document/value_readers.hpp"
 
@@ -39,6 +40,14 @@ void read_positive(int& into, const std::string& path, const yaml::Node& node, R
     if (into < 1) {
         out.add(node.position, path, fmt::format("{} is less than 1", into),
                 "use 1 or more, or remove the key to get the broker default");
+    }
+}
+
+void read_topic_settings(decltype(DeclaredTopic::config)& into, const std::string& path,
+                         const yaml::Node& node, Reporter& out) {
+    read_map(into, path, node, out);
+    for (auto& [key, value] : into) {
+        value = in_kafka_units(key, value);
     }
 }
 
@@ -85,8 +94,8 @@ constexpr std::array<EntryKey<DeclaredTopic>, 6> kTopicKeys{
     {{"name", into_member<read_string, &DeclaredTopic::name>},
      {"partitions", into_member<read_positive, &DeclaredTopic::partitions>},
      {"replicas", into_member<read_positive, &DeclaredTopic::replicas>},
-     {"config", into_member<read_map, &DeclaredTopic::config>},
-     {"confirm", into_member<read_map, &DeclaredTopic::confirm>},
+     {"config", into_member<read_topic_settings, &DeclaredTopic::config>},
+     {"confirm", into_member<read_topic_settings, &DeclaredTopic::confirm>},
      {"delete", into_member<read_boolean, &DeclaredTopic::is_deleted>}}};
 
 constexpr std::array<EntryKey<DeclaredAcl>, 10> kAclKeys{

@@ -17,20 +17,28 @@ namespace {
 
 using agent_api::Verb;
 
-Result<std::string> node_command_reason(const http::Request& request) {
+struct NodeCommandBody {
+    std::string reason;
+    StopPolicy policy = {};
+};
+
+Result<NodeCommandBody> read_node_command(const http::Request& request) {
     constexpr std::size_t kLongest = 500;
     TRY(const auto root, parse_json(request.body.empty() ? "{}" : request.body));
     const JsonView body(root);
-    TRY_VOID(body.only({"reason"}));
+    TRY_VOID(body.only({"reason", "allow_unavailable"}));
     TRY(const auto reason, body.string_or("reason", "requested through the API"));
     if (reason.size() > kLongest) {
         return fail(ErrorKind::invalid, "/reason: must have at most 500 bytes");
     }
-    return fmt::format("{} (by {})", reason, request.peer.name);
+    TRY(const bool allow_unavailable, body.boolean_or("allow_unavailable", false));
+    return NodeCommandBody{fmt::format("{} (by {})", reason, request.peer.name),
+                           {.allow_unavailable = allow_unavailable}};
 }
 
 // After a yes, the node counts as down for other requests, even before the view shows that.
-Result<void> reserve_stop(ApiParts& parts, const ClusterView& view, const std::string& node) {
+Result<void> reserve_stop(ApiParts& parts, const ClusterView& view, const std::string& node,
+                          const StopPolicy& policy) {
     for (const auto& operation : std::as_const(parts.operations).book().all()) {
         if (acts(operation.state)) {
             return fail(ErrorKind::refused,
@@ -38,7 +46,7 @@ Result<void> reserve_stop(ApiParts& parts, const ClusterView& view, const std::s
                         "OPERATION_ACTIVE");
         }
     }
-    auto verdict = may_stop(view, {&node, 1}, {});
+    auto verdict = may_stop(view, {&node, 1}, policy);
     if (verdict.answer == Answer::yes) {
         verdict = parts.departures.ask(view, node, parts.clock.steady());
     }
@@ -54,7 +62,7 @@ Result<void> reserve_stop(ApiParts& parts, const ClusterView& view, const std::s
 }
 
 Result<agent_api::Command> checked_node_command(ApiParts& parts, Verb verb, const std::string& name,
-                                                const std::string& reason) {
+                                                const NodeCommandBody& body) {
     const auto view = parts.view();
     const auto* const node = view ? find_node(*view, name) : nullptr;
     if (node == nullptr || !is_fresh(*view, node->heard)) {
@@ -62,9 +70,9 @@ Result<agent_api::Command> checked_node_command(ApiParts& parts, Verb verb, cons
                     "NOT_KNOWN");
     }
     TRY_VOID(check_state_current(*view));  // Agents do not fence an operator's certificate.
-    auto command = agent_api::make_command(verb, reason);
+    auto command = agent_api::make_command(verb, body.reason);
     if (verb == Verb::stop) {
-        TRY_VOID(reserve_stop(parts, *view, name));
+        TRY_VOID(reserve_stop(parts, *view, name, body.policy));
         if (node->stores_stop_purpose) {
             command.stopped_for = "";
         }
@@ -78,7 +86,7 @@ Result<agent_api::Command> checked_node_command(ApiParts& parts, Verb verb, cons
 boost::asio::awaitable<Result<Json::Value>> command_node(ApiParts& parts, Verb verb,
                                                          http::Request request) {
     const auto name = request.parameters.at("name");
-    CO_TRY(const auto reason, node_command_reason(request));
+    CO_TRY(const auto body, read_node_command(request));
     Result<agent_api::Agents> agents;
     Result<std::vector<NodeIdentity>> nodes;
     CO_TRY_VOID(co_await parts.administer([&](const AdminCluster& cluster) {
@@ -92,7 +100,7 @@ boost::asio::awaitable<Result<Json::Value>> command_node(ApiParts& parts, Verb v
         co_return std::unexpected(nodes ? agents.error() : nodes.error());
     }
     co_await parts.catch_up();
-    CO_TRY(const auto command, checked_node_command(parts, verb, name, reason));
+    CO_TRY(const auto command, checked_node_command(parts, verb, name, body));
     Result<agent_api::CommandState> state;
     const auto checked = parts.clock.steady();
     CO_TRY_VOID(co_await parts.administer([&](const AdminCluster& /*cluster*/) {
@@ -106,7 +114,7 @@ boost::asio::awaitable<Result<Json::Value>> command_node(ApiParts& parts, Verb v
         state = agent_api::give_orders(*agents, {{nodes->front(), command}}).front();
         return !state && state.error().kind == ErrorKind::refused
                    ? std::string()
-                   : fmt::format("asked {} to {}: {}", name, to_string(verb), reason);
+                   : fmt::format("asked {} to {}: {}", name, to_string(verb), body.reason);
     }));
     if (!state || state->state == "failed") {
         if (verb == Verb::stop && (state || state.error().kind == ErrorKind::refused)) {
@@ -130,13 +138,21 @@ boost::asio::awaitable<http::Response> post_node_command(ApiParts& parts, http::
 
 std::vector<ApiOperation> make_node_rows(ApiParts& parts) {
     std::vector rows{
-        api_row(parts, "POST", "/v1/nodes/{name}/stop", post_node_command<Verb::stop>, "stopNode",
-                "Stops a node and keeps it stopped. It is refused unless `/v1/may-stop` answers "
-                "yes and no operation is running",
-                "NodeCommand"),
+        api_row(
+            parts, "POST", "/v1/nodes/{name}/stop", post_node_command<Verb::stop>, "stopNode",
+            "Stops a node and keeps it stopped. It is refused unless `/v1/may-stop` answers "
+            "yes and no operation is running; `allow_unavailable` excuses what can never be spared",
+            "NodeCommand"),
         api_row(parts, "POST", "/v1/nodes/{name}/start", post_node_command<Verb::start>,
                 "startNode",
                 "Starts a node that is stopped or blocked. Its pre-start checks still run",
+                "NodeCommand"),
+        api_row(parts, "POST", "/v1/nodes/{name}/hold", post_node_command<Verb::hold>, "holdNode",
+                "Puts a node on hold, so that nothing starts, stops or restarts its JVM",
+                "NodeCommand"),
+        api_row(parts, "POST", "/v1/nodes/{name}/release", post_node_command<Verb::release>,
+                "releaseNode",
+                "Releases the hold on a node. If the node should be running, it is started",
                 "NodeCommand")};
     for (auto& row : rows) {
         row.path = {{.name = "name", .description = "The name of the node."}};

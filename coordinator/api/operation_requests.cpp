@@ -138,18 +138,22 @@ Result<OperationRequest> read_operation_request(const Json::Value& root) {
     }
     if (request.work.kind == OperationKind::rebalance) {
         TRY(request.rebalance, read_rebalance_options(root));
-        TRY(request.moves.limit, read_move_limit(root));
+        TRY(request.moves.limit, read_move_limit(root["throttle"]));
     }
     return request;
 }
 
-Result<Confirmations> read_rollback_request(const Json::Value& root) {
+Result<OperationRequest> read_rollback_request(const Json::Value& root) {
     const JsonView view(root);
-    TRY_VOID(view.only({"accept_loss", "accept_less_security"}));
-    Confirmations given;
-    TRY(given.loss, view.boolean_or("accept_loss", false));
-    TRY(given.less_security, view.boolean_or("accept_less_security", false));
-    return given;
+    TRY_VOID(view.only({"accept_loss", "accept_less_security", "allow_unavailable", "reason"}));
+    OperationRequest request;
+    auto& work = request.work;
+    work.kind = OperationKind::apply;
+    TRY(work.document.accepts_loss, view.boolean_or("accept_loss", false));
+    TRY(work.document.accepts_less_security, view.boolean_or("accept_less_security", false));
+    TRY(work.options.allow_unavailable, view.boolean_or("allow_unavailable", false));
+    TRY(request.reason, read_reason(view));
+    return request;
 }
 
 template <class Read>
@@ -195,7 +199,7 @@ std::expected<OperationRequest, http::Response> parse_operation_request(std::str
     return parse(body, read_operation_request);
 }
 
-std::expected<Confirmations, http::Response> parse_rollback_request(std::string_view body) {
+std::expected<OperationRequest, http::Response> parse_rollback_request(std::string_view body) {
     return parse(trim(body).empty() ? std::string_view("{}") : body, read_rollback_request);
 }
 

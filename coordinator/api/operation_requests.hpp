@@ -20,7 +20,7 @@ std::expected<RollOptions, http::Response> parse_plan_request(std::string_view b
 // Who asks and with which key is not in the body.
 std::expected<OperationRequest, http::Response> parse_operation_request(std::string_view body);
 // The body of a rollback, which may be empty.
-std::expected<Confirmations, http::Response> parse_rollback_request(std::string_view body);
+std::expected<OperationRequest, http::Response> parse_rollback_request(std::string_view body);
 
 // Its member `against`: the revision that a document was made against; 0 where it names none.
 Result<int> read_against(const Json::Value& root);

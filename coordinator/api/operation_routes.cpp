@@ -164,12 +164,9 @@ net::awaitable<Response> roll_back(ApiParts& parts, Request request) {
                          id),
              "CHANGED_SINCE"});
     }
-    OperationRequest wanted;
-    wanted.work.kind = OperationKind::apply;
+    auto wanted = *confirmed;
     wanted.work.document.text = change.before;
-    wanted.work.document.accepts_loss = confirmed->loss;
-    wanted.work.document.accepts_less_security = confirmed->less_security;
-    wanted.reason = "rollback of " + id;
+    wanted.reason = "rollback of " + id + (wanted.reason.empty() ? "" : ": " + wanted.reason);
     wanted.by = request.peer.name;
     wanted.is_session = request.peer.is_session;
     co_return co_await begin_and_answer(parts, std::move(wanted), Asker::cluster);

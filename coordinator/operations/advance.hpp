@@ -201,6 +201,7 @@ struct Attention {
         std::size_t tries = 0;
         bool is_done = false;
         std::string problem;
+        bool has_old_agents = false;  // That is the problem.
     } stored_settings;
     std::size_t leaders_away = 0;  // at the last look
     SteadyTime leaders_moved{};    // when that was less than before

@@ -79,7 +79,7 @@ bool is_only_rotation(const Goal& /*goal*/, const Operation& other) {
 
 constexpr std::array kKinds{
 #define BALLAST_KIND(kind, ...) Kind{__VA_ARGS__},
-#define BALLAST_STAGED_KIND(kind, stages, cancel, prepare, actions, ...) \
+#define BALLAST_STAGED_KIND(kind, stages, cancel, request, actions, ...) \
     Kind{__VA_ARGS__, .has_stages = true},
 #include "coordinator/operations/kinds.def"
 };

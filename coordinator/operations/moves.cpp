@@ -169,9 +169,8 @@ Result<Moves> read_moves(const Json::Value& value) {
     return moves;
 }
 
-Result<std::int64_t> read_move_limit(const Json::Value& root) {
+Result<std::int64_t> read_move_limit(const Json::Value& limit) {
     constexpr std::int64_t kLeastLimit = 1024;
-    const auto& limit = root["throttle"];
     if (limit.isNull() || limit == "auto") {
         return 0;
     }

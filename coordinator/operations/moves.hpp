@@ -41,6 +41,6 @@ Json::Value to_json_value(const Moves& moves);
 Result<Moves> read_moves(const Json::Value& value);
 
 // The member "throttle" of a request, as Moves::limit. Errors: invalid.
-Result<std::int64_t> read_move_limit(const Json::Value& root);
+Result<std::int64_t> read_move_limit(const Json::Value& limit);
 
 }  // namespace ballast::coordinator

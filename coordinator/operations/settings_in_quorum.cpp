@@ -48,9 +48,7 @@ std::string outcome_of_undo(const Operation& operation, const Attention::StoredS
     if (!is_undone) {
         return fmt::format(
             "the settings could not be taken back; {}see `ballast health` and `ballast drift`",
-            stored.problem.contains(agent_api::kDynamicSettingsPath)
-                ? "the agents are too old for that, so upgrade them, then "
-                : "");
+            stored.has_old_agents ? "the agents are too old for that, so upgrade them, then " : "");
     }
     if (!document.rollout.has_spread) {
         return "the settings were taken back, and no other broker got them";

@@ -294,7 +294,8 @@ DocumentChange compare_documents(const document::Document& from, const document:
             refused_keys.insert(parts.key);
             change.refused.push_back({.code = "NOT_WHILE_IT_RUNS",
                                       .message = fmt::format("{}: {}", what, rule.refusal),
-                                      .node = {}});
+                                      .node = {},
+                                      .key = parts.key});
         }
         DocumentChange::Difference difference{.what = std::move(what),
                                               .restarts = std::string(rule.restarts),
@@ -320,7 +321,8 @@ DocumentChange compare_documents(const document::Document& from, const document:
             change.refused.push_back(
                 {.code = "NOT_WHILE_IT_RUNS",
                  .message = fmt::format("{}: {}; {}", problem.key, problem.message, problem.hint),
-                 .node = {}});
+                 .node = {},
+                 .key = problem.key});
         }
     }
     // A port of Ballast's own only since brokers may move there.

@@ -49,6 +49,7 @@ struct Blocker {
     std::string node;  // empty: of the whole cluster
     NamedPartitions partitions;
     bool unknown = false;  // what would be needed to say yes or no is not known
+    std::string key = {};  // of the cluster configuration, if it refuses a change of that key
 };
 
 // "3 partitions (orders-1, orders-2, ...)".

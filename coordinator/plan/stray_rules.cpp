@@ -50,8 +50,7 @@ DocumentChange way_back(const StrayNode& stray, const document::Document& wanted
     const auto protocol = fmt::format("kafka.config.{}", document::kProtocolKey);
     std::erase_if(change.refused, [&](const Blocker& refusal) {
         return stray.runs->kafka.version != wanted.kafka.version ||
-               std::ranges::count(stray.keys, protocol) == 0 ||
-               !refusal.message.starts_with(protocol + ":");
+               std::ranges::count(stray.keys, protocol) == 0 || refusal.key != protocol;
     });
     return change;
 }

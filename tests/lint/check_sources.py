@@ -11,7 +11,7 @@ import sys
 INCLUDE = re.compile(r'^\s*#\s*include\s+[<"]([^>"]+)[>"]')
 
 # A directory of coordinator/ may include only itself and those before it.
-LAYERS = ["model", "state", "pki", "credentials", "guard|inventory", "plan", "agents", "operations", "store", "direct",
+LAYERS = ["contract", "model", "state", "pki", "credentials", "guard|inventory", "plan", "agents", "operations", "store", "direct",
           "platform", "admin", "mirror", "upkeep", "reconcile", "usage", "web", "api", "doctor", "cli"]
 
 # (files, what they may not include, except for files, why)
@@ -37,6 +37,11 @@ INCLUDES = [
      "decisions see no Asio"),
 ]
 
+# These read messages of Kafka or the JVM, apart from the first two: errors.cpp only extracts a hint.
+READS_MESSAGES = ["common/agent_api/old_versions", "coordinator/cli/output/errors", "common/agent_api/client_errors",
+                  "coordinator/admin/(cluster_kafka|support/thread_dump|topics/refusals)",
+                  "coordinator/agents/setting_rules", "coordinator/cli/security/acl_uses"]
+
 # (files, call, except for files, why)
 CALLS = [
     (r".*\.[ch]pp$", r"\b(steady|system)_clock::now\b", r"(common/base/clock\.cpp|tests/.*)$",
@@ -51,6 +56,9 @@ CALLS = [
      r"^(coordinator/guard/requests|common/kafka/own_changes)\.cpp$", "a change to Kafka needs an approval: see coordinator/guard"),
     (r"(common|agent|coordinator)/", r"[.>]create_topic\(|\brd_kafka_(Create|Delete|Alter|IncrementalAlter)[A-Z]",
      r"^common/kafka/topic_admin\.cpp$", "only tests may change Kafka through librdkafka"),
+    (r"(coordinator|common/agent_api)/",
+     r'(message|reason|problem|next_step)("\]\.asString\(\))?\.(starts_with|ends_with|contains|r?find)\(',
+     r"^(" + "|".join(READS_MESSAGES) + r")\.cpp$", "decide by a code or a member, not by wording: see old_versions.hpp"),
     *((r"(common|agent|coordinator)/", rf"\bOwnPurpose(::{purpose}\b|;)", rf"^(common/kafka/own_changes|{files})\.cpp$",
        "this narrow approval belongs to other files")
       for purpose, files in [
@@ -157,6 +165,8 @@ PLANTED = [
     ("coordinator/upkeep/a.cpp", "    std::string body = encode_incremental_alter_configs(request);"),
     ("coordinator/admin/a.cpp", "approve_own(kafka::OwnPurpose::journaled, request);"),
     ("agent/a.cpp", "admin.create_topic(topic);"),
+    ("coordinator/plan/a.cpp", 'if (blocker.message.starts_with("kafka.replicas: ")) {'),
+    ("coordinator/cli/a.cpp", 'if (node["reason"].asString().contains("maintenance")) {'),
     ("agent/a.cpp", "// TODO later"),
     ("tests/a.sh", "# FIXME"),
     ("agent/a.cpp", "\n" * (MOST_LINES + 1)),

@@ -56,10 +56,11 @@ Result<DeclaredState> DeclaredState::load(DeclarationStore& store,
                  record->objects != coordinator::Inventory{} || !record->deleted.empty());
     if (file) {
         const bool is_recorded = file->starts_with(kRecordedDeclarations);
-        const bool is_expected = is_recorded && expected != nullptr &&
-                                 file->substr(file->find('\n') + 1) == document::to_yaml(*expected);
+        const auto body = file->substr(file->find('\n') + 1);
+        const bool is_expected =
+            is_recorded && expected != nullptr && body == document::to_yaml(*expected);
         state.declared = is_expected ? *expected : parse_declarations(*file, kDeclarationsFile);
-        state.match_file(is_recorded, has_record);
+        state.match_file(is_recorded, has_record, sha256_hex(body));
     } else if (has_record && state.record.digest != digest_of({})) {
         state.declared = fail(ErrorKind::not_found, "the applied declarations are not stored");
     }
@@ -84,7 +85,8 @@ void DeclaredState::distrust() {
     record.accepts_marks_until = 0;
 }
 
-void DeclaredState::match_file(bool needs_record, bool has_record) {
+// Up to 0.3.0, a value such as "7d" was stored as it is, so the text can have another digest.
+void DeclaredState::match_file(bool needs_record, bool has_record, const std::string& text_digest) {
     if (!declared) {
         if (record.digest.empty() && record.gap.empty()) {
             distrust();
@@ -92,10 +94,11 @@ void DeclaredState::match_file(bool needs_record, bool has_record) {
         return;
     }
     const auto digest = digest_of(*declared);
-    if (digest == record.digest) {
+    if (digest == record.digest || text_digest == record.digest) {
         return;
     }
-    if (digest == record.previous_digest) {  // An apply was interrupted between its two writes.
+    if (digest == record.previous_digest || text_digest == record.previous_digest) {
+        // An apply was interrupted between its two writes.
         record.standing = Standing::outdated;
         record.accepts_marks_until = 0;
     } else if (needs_record || !record.digest.empty()) {

@@ -7,7 +7,6 @@
 #include "common/base/plural.hpp"
 #include "common/base/setting_value.hpp"
 #include "common/base/text.hpp"
-#include "common/base/units.hpp"
 
 namespace ballast {
 namespace {
@@ -18,17 +17,6 @@ std::string value_or(const std::map<std::string, std::string>& values, const std
 }
 
 }  // namespace
-
-std::string in_kafka_units(std::string_view key, const std::string& value) {
-    auto text = trim(value);
-    if (key.ends_with(".ms")) {
-        const auto duration = parse_duration(text);
-        return duration ? std::to_string(duration->count()) : value;
-    }
-    text.remove_suffix(text.ends_with('B') ? 1 : 0);
-    const auto size = parse_size(text);
-    return key.ends_with(".bytes") && size ? std::to_string(*size) : value;
-}
 
 std::vector<guard::LaggingPartition> lagging_partitions(const kafka::Topic& topic) {
     std::vector<guard::LaggingPartition> lagging;

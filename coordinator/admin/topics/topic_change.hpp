@@ -20,10 +20,6 @@ struct TopicAlterOptions {
 
 using guard::TopicChange;
 
-// Converts "7d" for a key that ends in .ms, and "10GiB" for one that ends in .bytes. Any other
-// value is returned unchanged, for Kafka to check.
-std::string in_kafka_units(std::string_view key, const std::string& value);
-
 // What is so already is left out. Errors: invalid (fewer partitions).
 Result<TopicChange> plan_change(const TopicDescription& topic, const TopicAlterOptions& options);
 

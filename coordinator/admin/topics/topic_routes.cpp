@@ -9,6 +9,7 @@
 #include "common/base/json.hpp"
 #include "common/base/kafka_names.hpp"
 #include "common/base/plural.hpp"
+#include "common/base/setting_value.hpp"
 #include "common/base/text.hpp"
 #include "common/document/config_values.hpp"
 #include "coordinator/admin/admin_route.hpp"

@@ -7,42 +7,43 @@
 #include "common/base/json.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/node/node_order_command.hpp"
+#include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/operations/staged_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
+#include "coordinator/contract/codec.hpp"
 #include "coordinator/reconcile/recovery_plan.hpp"
 
 namespace ballast::cli {
 namespace {
 
-std::string metadata_copies_page(const Json::Value& details, const Terminal& terminal) {
+using RecoveryDetails = contract::RecoverQuorum::Details;
+
+std::string metadata_copies_page(const RecoveryDetails& details, const Terminal& terminal) {
     Table table({{"NODE"}, {"EPOCH", true}, {"OFFSET", true}, {"LAST WRITE"}, {"METADATA LOG"}});
-    for (const auto& copy : details["copies"]) {
-        const auto node = copy["node"].asString();
-        if (copy.isMember("last_write")) {
-            table.add({{node},
-                       {copy["epoch"].asString()},
-                       {copy["offset"].asString()},
-                       {copy["last_write"].asString()},
-                       {details["source"] == node ? "chosen" : "readable"}});
+    for (const auto& copy : details.copies) {
+        if (copy.last_write) {
+            table.add({{copy.node},
+                       {std::to_string(copy.epoch.value_or(0))},
+                       {std::to_string(copy.offset.value_or(0))},
+                       {*copy.last_write},
+                       {details.source == copy.node ? "chosen" : "readable"}});
         } else {
-            table.add({{node},
-                       {"-"},
-                       {"-"},
-                       {"-"},
-                       {copy.get("problem", "empty").asString(), Colour::red}});
+            table.add(
+                {{copy.node}, {"-"}, {"-"}, {"-"}, {copy.problem.value_or("empty"), Colour::red}});
         }
     }
     return table.render(terminal);
 }
 
-std::string offline_partitions_line(const Json::Value& names, std::string_view title) {
-    constexpr Json::ArrayIndex kShown = 50;
+std::string offline_partitions_line(const std::optional<contract::Names>& partitions,
+                                    std::string_view title) {
+    constexpr std::size_t kShown = 50;
+    const auto names = partitions.value_or(contract::Names());
     std::string line;
-    for (Json::ArrayIndex i = 0; i < std::min(names.size(), kShown); ++i) {
-        line += (i == 0 ? "" : ", ") + names[i].asString();
+    for (std::size_t i = 0; i < std::min(names.size(), kShown); ++i) {
+        line += (i == 0 ? "" : ", ") + names[i];
     }
     if (names.size() > kShown) {
         line += fmt::format(" and {} more, which `-o json` lists", names.size() - kShown);
@@ -50,46 +51,45 @@ std::string offline_partitions_line(const Json::Value& names, std::string_view t
     return line.empty() ? line : fmt::format("{}: {}\n", title, line);
 }
 
-std::string recovery_page(const Json::Value& details) {
+std::string recovery_page(const RecoveryDetails& details) {
     const auto offline =
-        offline_partitions_line(details["out_of_sync"],
+        offline_partitions_line(details.out_of_sync,
                                 "Partitions whose surviving replicas are outside the ISR") +
-        offline_partitions_line(details["without_replica"],
-                                "Partitions without a surviving replica");
+        offline_partitions_line(details.without_replica, "Partitions without a surviving replica");
     return fmt::format(
         "\n{} becomes the only voter, with the metadata log of {}. The other controllers then "
         "rejoin.\n"
         "Ballast cannot tell whether the lost disks had more: {}.\n{}{}",
-        details["leader"].asString(), details["source"].asString(), details["loss"].asString(),
+        details.leader.value_or(""), details.source.value_or(""), details.loss.value_or(""),
         offline,
         offline.empty()
             ? ""
             : "They may stay offline until you run `ballast node replace NODE --accept-loss`.\n");
 }
 
-std::string recovery_command_line(const Json::Value& details) {
+std::string recovery_command_line(const RecoveryDetails& details) {
     std::string line = "ballast quorum recover";
-    for (const auto& node : details["lost"]) {
-        line += " --lost " + node.asString();
+    for (const auto& node : details.lost.value_or(contract::Names())) {
+        line += " --lost " + node;
     }
     return line;
 }
 
 // Shows the plan, and adds the operator's consent to the request. Returns the exit code.
-int review_recovery(Json::Value& request, const Reader& read, const ClusterChoice& choice,
-                    Terminal& terminal) {
+int review_recovery(contract::RecoverQuorum& request, const Json::Value& body, const Reader& read,
+                    const ClusterChoice& choice, Terminal& terminal) {
     const auto server = coordinator_of(choice);
-    auto plan = server ? plan_or_continue(request, choice, read.flag("dry-run"))
-                       : std::unexpected(server.error());
-    if (!plan) {
-        return report_error(terminal, plan.error());
+    const auto plan = server ? plan_or_continue(body, choice, read.flag("dry-run"))
+                             : std::unexpected(server.error());
+    const auto found = contract::details_of<contract::RecoverQuorum>(plan);
+    if (!found) {
+        return report_error(terminal, found.error());
     }
-    const auto details = (*plan)["details"];
-    terminal.result()["plan"] = details;
-    const bool is_possible = details.isMember("loss_id");
-    if (details.isMember("copies")) {
+    const auto& details = *found;
+    terminal.result()["plan"] = (*plan)["details"];
+    if (!details.copies.empty()) {
         terminal.write(metadata_copies_page(details, terminal) +
-                       (is_possible ? recovery_page(details) : ""));
+                       (details.loss_id ? recovery_page(details) : ""));
     }
     const auto checked = check_staged_plan(*plan);
     const auto code = checked ? "" : checked.error().code;
@@ -110,25 +110,26 @@ int review_recovery(Json::Value& request, const Reader& read, const ClusterChoic
             terminal,
             {ErrorKind::refused, "the recovery was not confirmed, so nothing was changed", {}});
     }
-    request["loss_id"] = details["loss_id"].asString();
+    request.loss_id = details.loss_id.value_or("");
     return kExitDone;
 }
 
 int run_quorum_recover(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     auto lost = read.texts("lost");
     std::ranges::sort(lost);
-    Json::Value request;
-    request["kind"] = "recover-quorum";
-    request["reason"] = "recover the controller quorum";
-    request["lost"] = text_array(lost);
+    contract::RecoverQuorum request{.lost = lost};
+    const auto body = [&] {
+        return contract::request_body(
+            request, read.text("reason").value_or("recover the controller quorum"));
+    };
     const bool is_dry_run = read.flag("dry-run");
-    if (is_dry_run || unfinished_operation(request, choice).isNull()) {
-        if (const int code = review_recovery(request, read, choice, terminal);
+    if (is_dry_run || unfinished_operation(body(), choice).isNull()) {
+        if (const int code = review_recovery(request, body(), read, choice, terminal);
             code != kExitDone || is_dry_run) {
             return code;
         }
     }
-    return run_staged(request, choice, {.timeout = read.duration("timeout")}, terminal);
+    return run_operation({.request = body(), .waiting = read_waiting(read)}, choice, terminal);
 }
 
 }  // namespace
@@ -147,11 +148,12 @@ std::vector<CommandSpec> quorum_rows() {
                           .value = value(ValueKind::node, "NODE"),
                           .help = "A node whose disk is permanently lost",
                           .repeatable = true},
-                         dry_run(),
-                         {.name = "yes", .value = flag(), .help = "Skip the confirmation prompt"},
-                         wait_by_default(),
-                         timeout("20m", "How long to wait for the recovery"),
                          result_output()},
+             .operation = OperationSpec{.waits = Waits::by_default,
+                                        .plans = true,
+                                        .timeout = "20m",
+                                        .timeout_help = "How long to wait for the recovery"},
+             .confirms = kDoNotAsk,
              .examples = {{"ballast quorum recover --dry-run", "Show the surviving copies"},
                           {"ballast quorum recover --lost kafka-1 --lost kafka-2",
                            "Recover without these disks"}},

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/agent_api/old_versions.hpp"
 #include "common/base/json.hpp"
 #include "common/http/envelope.hpp"
 #include "common/http/target.hpp"
@@ -79,7 +80,7 @@ Result<Json::Value> call_admin(const ClusterChoice& choice, const AdminCall& cal
                                        .body = routed.request.body,
                                        .only_reads = only_reads},
                                       route.deadline + kAnswerTravels);
-        if (served || !lacks_route(served.error(), call.path)) {
+        if (served || !agent_api::lacks_route(served.error(), call.path)) {
             return served;
         }
     }

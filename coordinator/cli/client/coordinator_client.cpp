@@ -251,12 +251,6 @@ Result<void> check_coordinator_responds(const Result<Coordinator>& found) {
     return {};
 }
 
-// Before 0.3.0 only the text tells: the router names the path, and a handler the topic or node.
-bool lacks_route(const Error& error, std::string_view path) {
-    return error.code == http::kUnknownRoute || error.code == "METHOD_NOT_ALLOWED" ||
-           (error.code == "NOT_FOUND" && error.message.contains(path));
-}
-
 Error outdated_coordinator() {
     return {
         ErrorKind::refused,

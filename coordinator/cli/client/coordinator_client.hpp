@@ -26,8 +26,6 @@ constexpr const char* kClusterStopped = "CLUSTER_STOPPED";
 constexpr const char* kCoordinatorOutdated = "COORDINATOR_OUTDATED";
 
 Error outdated_coordinator();
-// Whether the error means that. `path` is that of the request.
-bool lacks_route(const Error& error, std::string_view path);
 
 // Nobody was there to take the request, so it had no effect.
 bool was_not_asked(const Error& error);

@@ -19,6 +19,7 @@
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/client/pod_files.hpp"
 #include "coordinator/cli/node/lost_host.hpp"
+#include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/state/cluster_index.hpp"
@@ -240,7 +241,11 @@ int run_in_pod(const Context& context, const Invocation& invocation,
         if (invocation.collects_result) {
             terminal.collect_result();
         }
-        code = replace_on_lost_host(context, read_lost_host(Reader(arguments)), kubectl, terminal);
+        const Reader read(arguments);
+        const auto waits =
+            check_waits(read_waiting(read), "this command itself replaces a node on a lost host");
+        code = waits ? replace_on_lost_host(context, read_lost_host(read), kubectl, terminal)
+                     : std::unexpected(waits.error());
     } else if (arguments.command->path == "health") {
         code = run_kubectl(context, kubectl_command(context, words, input), stdout, STDOUT_FILENO);
         if (code == kExitNo) {  // kubectl also has this code for its own failures.

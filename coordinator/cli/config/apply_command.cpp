@@ -19,8 +19,8 @@
 #include "coordinator/cli/config/principal_notes.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/operations/operation_exit_codes.hpp"
-#include "coordinator/cli/operations/operation_show.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
+#include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
@@ -234,8 +234,9 @@ int scale_as_applied(ScaleOptions scale, const ApplyOptions& options, const Clus
     }
     scale.allow_unavailable =
         options.allow_unavailable && role == Role::controller && is_combined(*present);
-    scale.wait = options.wait;
-    scale.deadline = options.deadline;
+    scale.reason = options.reason;
+    scale.yes = options.confirm.yes;
+    scale.waiting = options.waiting;
     return run_scale(scale, choice, terminal);
 }
 
@@ -248,9 +249,9 @@ std::string offline_version_change(const Error& error, const Json::Value& diff,
         return {};
     }
     for (const auto& change : diff["changes"]) {
-        if (const auto what = change["what"].asString(); what.starts_with("kafka.version:")) {
+        if (change["key"] == "kafka.version") {
             return "if no broker can start, run `ballast down`, then `ballast up --kafka " +
-                   what.substr(what.rfind(' ') + 1) + "`";
+                   change["new"].asString() + "`";
         }
     }
     return {};
@@ -284,16 +285,7 @@ int run_diff(const Reader& read, const ClusterChoice& choice, Terminal& terminal
 }
 
 int run_apply_command(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    return run_apply({.document = document_choice(read),
-                      .reason = read.text("reason").value_or(""),
-                      .allow_unavailable = read.flag("allow-unavailable"),
-                      .allow_client_errors = read.flag("allow-client-errors"),
-                      .supersede = read.flag("supersede"),
-                      .dry_run = read.flag("dry-run"),
-                      .wait = read_wait(read),
-                      .confirm = read_confirm_flags(read),
-                      .deadline = read_deadline(read)},
-                     choice, terminal);
+    return run_apply(read_apply_options(read, document_choice(read)), choice, terminal);
 }
 
 CommandSpec diff_spec() {
@@ -345,19 +337,14 @@ CommandSpec apply_spec() {
         .options = {file_option(),
                     set_option(),
                     against_option(),
-                    operation_reason(),
-                    {.name = "allow-unavailable",
-                     .value = flag(),
-                     .help = "Also restart brokers with partitions that can never spare a replica, "
-                             "or raise min.insync.replicas above the replicas in sync"},
                     allow_client_errors_option(),
                     {.name = "supersede",
                      .value = flag(),
                      .help = "Replace an operation that has no restart in progress"},
-                    dry_run(),
-                    wait_for_end(),
-                    wait_timeout(),
                     result_output()},
+        .operation =
+            OperationSpec{
+                .plans = true, .restarts = true, .unavailable_help = kApplyUnavailableHelp},
         .examples = {{"ballast apply cluster.yaml --wait", "Apply a file and follow the progress"},
                      {"ballast apply --set kafka.config.num.io.threads=16", "Change one key"}},
         .exit_codes = {
@@ -372,6 +359,17 @@ CommandSpec apply_spec() {
 }
 
 }  // namespace
+
+ApplyOptions read_apply_options(const Reader& read, DocumentChoice document) {
+    return {.document = std::move(document),
+            .reason = read.text("reason").value_or(""),
+            .allow_unavailable = read.flag("allow-unavailable"),
+            .allow_client_errors = read.flag("allow-client-errors"),
+            .supersede = read.flag("supersede"),
+            .dry_run = read.flag("dry-run"),
+            .confirm = read_confirm_flags(read),
+            .waiting = read_waiting(read)};
+}
 
 int run_apply(const ApplyOptions& options, const ClusterChoice& choice, Terminal& terminal) {
     start_operation_result(options.dry_run, terminal);
@@ -414,6 +412,12 @@ int run_apply(const ApplyOptions& options, const ClusterChoice& choice, Terminal
         }
     };
     if (question->scale) {
+        if (const auto waits =
+                check_waits(options.waiting.by_default(),
+                            "the declarations can only be applied after the scaling");
+            !waits && question->declarations) {
+            return report_error(terminal, waits.error());
+        }
         const int scaled = scale_as_applied(*question->scale, options, choice, terminal);
         if (scaled == kExitDone || scaled == kExitTimedOut) {
             declare();
@@ -449,19 +453,22 @@ int run_apply(const ApplyOptions& options, const ClusterChoice& choice, Terminal
     if (declared != kExitDone && declared != kExitRefused) {
         return declared;
     }
-    const auto operation = begin_operation(question->coordinator, request, terminal);
-    if (!operation) {
-        const auto advice = offline_version_change(operation.error(), question->diff, choice);
-        return advice.empty() ? report_not_begun(operation.error(), terminal)
-                              : report_error(terminal, operation.error(), advice);
-    }
-    if (!question->adds_authorizer) {
-        declare();
-    }
-    const int followed = follow_operation(question->coordinator, *operation, options.wait,
-                                          OutputFormat::text, options.deadline, terminal);
+    const auto begin = [&](const Coordinator& coordinator) {
+        auto operation = begin_operation(coordinator, request, terminal);
+        if (operation && !question->adds_authorizer) {
+            declare();
+        }
+        return operation;
+    };
+    const auto explain = [&](const Error& error) {
+        const auto advice = offline_version_change(error, question->diff, choice);
+        return advice.empty() ? report_not_begun(error, terminal)
+                              : report_error(terminal, error, advice);
+    };
+    const int followed = run_operation(
+        {.waiting = options.waiting, .begin = begin, .report_failure = explain}, choice, terminal);
     // What waited for the new configuration, such as the users of a new listener, is due now.
-    if (followed == kExitDone && options.wait && question->declarations &&
+    if (followed == kExitDone && options.waiting.waits() && question->declarations &&
         are_still_stored(question->coordinator, *question->declarations)) {
         declare();
     }

@@ -12,6 +12,10 @@
 
 namespace ballast::cli {
 
+inline constexpr std::string_view kApplyUnavailableHelp =
+    "Also restart brokers with partitions that can never spare a replica, "
+    "or raise min.insync.replicas above the replicas in sync";
+
 struct DocumentChoice {
     std::filesystem::path file;    // empty: the cluster's own
     std::vector<std::string> set;  // KEY=VALUE, on top
@@ -26,10 +30,12 @@ struct ApplyOptions {
     bool allow_client_errors = false;
     bool supersede = false;
     bool dry_run = false;
-    bool wait = false;
     ConfirmFlags confirm = {};
-    Deadline deadline = {};
+    Waiting waiting = {};
 };
+
+// Reads the options that every command has which applies a configuration.
+ApplyOptions read_apply_options(const Reader& read, DocumentChoice document);
 
 int run_apply(const ApplyOptions& options, const ClusterChoice& choice, Terminal& terminal);
 

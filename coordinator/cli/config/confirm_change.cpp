@@ -12,10 +12,7 @@ CommandSpec with_confirm_options(CommandSpec command) {
         {.name = "allow-less-security",
          .value = flag(),
          .help = "Allow changes that weaken security, such as removing authentication"});
-    command.options.push_back({.letter = 'y',
-                               .name = "yes",
-                               .value = flag(),
-                               .help = "Do not ask for confirmation, even if records may be lost"});
+    command.confirms = "Do not ask for confirmation, even if records may be lost";
     return command;
 }
 
@@ -45,6 +42,16 @@ Result<coordinator::Confirmations> confirm_change(bool may_lose, bool less_secur
                     "changed: type yes at the prompt, or add --yes");
     }
     return coordinator::Confirmations{.loss = may_lose, .less_security = flags.allow_less_security};
+}
+
+Result<void> confirm_irreversible(std::string_view effect, bool yes, Terminal& terminal) {
+    if (yes || !terminal.can_ask() || terminal.confirm(effect, "yes")) {
+        return {};
+    }
+    return fail(ErrorKind::refused,
+                "the change was not confirmed, so nothing was changed: type yes at the prompt, or "
+                "add --yes",
+                "NOT_CONFIRMED");
 }
 
 }  // namespace ballast::cli

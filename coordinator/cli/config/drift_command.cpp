@@ -4,11 +4,10 @@
 #include "common/base/json.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/node/node_order_command.hpp"
 #include "coordinator/cli/operations/confirmed_rollback.hpp"
 #include "coordinator/cli/operations/operation_exit_codes.hpp"
-#include "coordinator/cli/operations/operation_show.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
+#include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
@@ -55,23 +54,19 @@ CommandSpec drift_spec() {
 }
 
 int run_drift_reset(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto coordinator = coordinator_of(choice);
-    if (!coordinator) {
-        return report_error(terminal, coordinator.error());
-    }
-    const auto post = [&](Json::Value request) {
-        request["kind"] = "reset-dynamic";
-        request["keys"] = text_array(read.all_arguments());
-        if (read.flag("allow-client-errors")) {
-            request["allow_client_errors"] = true;
-        }
-        request["reason"] = read.text("reason").value_or("");
-        return begin_operation(*coordinator, request, terminal);
+    const auto begin = [&](const Coordinator& coordinator) {
+        const auto post = [&](Json::Value request) {
+            request["kind"] = "reset-dynamic";
+            request["keys"] = text_array(read.all_arguments());
+            if (read.flag("allow-client-errors")) {
+                request["allow_client_errors"] = true;
+            }
+            request["reason"] = read.text("reason").value_or("");
+            return begin_operation(coordinator, request, terminal);
+        };
+        return start_rollback(post, read_confirm_flags(read), terminal);
     };
-    const auto operation = start_rollback(post, read_confirm_flags(read), terminal);
-    return operation ? follow_operation(*coordinator, *operation, true, OutputFormat::text,
-                                        read_deadline(read), terminal)
-                     : report_not_begun(operation.error(), terminal);
+    return run_operation({.waiting = read_waiting(read), .begin = begin}, choice, terminal);
 }
 
 CommandSpec drift_reset_spec() {
@@ -92,8 +87,8 @@ CommandSpec drift_reset_spec() {
                         .help = "A setting that `ballast drift` lists",
                         .required = true,
                         .many = true}},
-         .options = {operation_reason(), allow_client_errors_option(), wait_by_default(),
-                     wait_timeout(), result_output()},
+         .options = {allow_client_errors_option(), result_output()},
+         .operation = OperationSpec{.waits = Waits::by_default},
          .examples = {{"ballast drift reset log.cleaner.dedupe.buffer.size",
                        "Take back a value that crashes the brokers"}},
          .exit_codes = {{0, "the values were removed"},

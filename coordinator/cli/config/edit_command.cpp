@@ -121,14 +121,10 @@ int run_edit(const Reader& read, const ClusterChoice& choice, Terminal& terminal
     if (*text == draft->text) {
         terminal.write("nothing was changed\n");
     } else {
-        code = run_apply({.document = {.file = file, .set = {}, .is_edited_copy = true},
-                          .reason = read.text("reason").value_or(""),
-                          .allow_client_errors = read.flag("allow-client-errors"),
-                          .wait = read_wait(read),
-                          .confirm = read_confirm_flags(read),
-                          // The time in the editor does not count.
-                          .deadline = {.timeout = read_deadline(read).timeout}},
-                         choice, terminal);
+        // The time in the editor does not count toward --timeout.
+        code =
+            run_apply(read_apply_options(read, {.file = file, .set = {}, .is_edited_copy = true}),
+                      choice, terminal);
     }
     if (code == kExitDone) {
         fs::remove(file, ignored);
@@ -149,8 +145,8 @@ CommandSpec edit_spec() {
             "Opens the current configuration in $VISUAL, $EDITOR or `editor`, and applies the "
             "saved file like `ballast apply`. If that fails, your edits are kept in a file and "
             "its path is printed.",
-        .options = {operation_reason(), allow_client_errors_option(), wait_for_end(),
-                    wait_timeout(), result_output()},
+        .options = {allow_client_errors_option(), result_output()},
+        .operation = OperationSpec{.restarts = true, .unavailable_help = kApplyUnavailableHelp},
         .examples = {{"ballast edit --wait", "Edit, apply, and follow the progress"}},
         .exit_codes = {
             {0, "the operation has started, or nothing was changed; with --wait, it is done"},

@@ -1,36 +1,45 @@
 #include "coordinator/cli/config/feature_command.hpp"
+#include "coordinator/cli/config/confirm_change.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
+#include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/operations/staged_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/contract/codec.hpp"
 #include "coordinator/reconcile/finalize_stages.hpp"
 
 namespace ballast::cli {
 namespace {
 
-std::string feature_line(const Json::Value& change) {
-    return coordinator::feature_change_text(change["key"].asString(), change["old"].asInt(),
-                                            change["new"].asInt());
+std::string feature_line(const contract::FeatureChange& change) {
+    return coordinator::feature_change_text(change.key, change.before, change.after);
+}
+
+void record_changes(std::vector<contract::FeatureChange> changes, Terminal& terminal) {
+    terminal.result()["changes"] = contract::Codec<contract::FinalizeUpgrade>::write_details(
+        {.changes = std::move(changes)})["changes"];
 }
 
 // The operation's history shows each change as it is made.
-int follow_finalize(const Json::Value& request, const Json::Value& changes,
-                    const Deadline& deadline, const ClusterChoice& choice, Terminal& terminal) {
-    const int code = run_staged(request, choice, deadline, terminal);
+int follow_finalize(const Json::Value& request, std::vector<contract::FeatureChange> changes,
+                    const Waiting& waiting, const ClusterChoice& choice, Terminal& terminal) {
+    const int code = run_operation({.request = request, .waiting = waiting}, choice, terminal);
+    if (!waiting.waits()) {
+        return code;
+    }
     const Json::Value operation = terminal.result()["operation"];
     const auto& history = operation["history"];
-    for (const auto& change : changes) {
-        if (code == kExitDone ||
-            std::any_of(history.begin(), history.end(), [&](const Json::Value& entry) {
-                return entry["text"] == feature_line(change);
-            })) {
-            terminal.result()["changes"].append(change);
-        }
-    }
+    std::erase_if(changes, [&](const contract::FeatureChange& change) {
+        return code != kExitDone &&
+               std::none_of(history.begin(), history.end(), [&](const Json::Value& entry) {
+                   return entry["text"] == feature_line(change);
+               });
+    });
+    record_changes(std::move(changes), terminal);
     if (code == kExitDone) {
         terminal.write(kUpgradeIsFinal);
     }
@@ -46,15 +55,13 @@ int follow_finalize(const Json::Value& request, const Json::Value& changes,
 int finalize_features(const FinalizeOptions& options, const ClusterChoice& choice,
                       Terminal& terminal) {
     terminal.result()["changes"] = Json::arrayValue;
-    Json::Value request;
-    request["kind"] = "finalize-upgrade";
-    request["eligible_leaders"] = options.eligible_leaders;
-    request["reason"] = options.reason;
+    const auto request =
+        contract::request_body(contract::FinalizeUpgrade{options.eligible_leaders}, options.reason);
     const auto plan = plan_staged(request, choice);
-    if (!plan) {
-        return report_error(terminal, plan.error());
+    const auto details = contract::details_of<contract::FinalizeUpgrade>(plan);
+    if (!details) {
+        return report_error(terminal, details.error());
     }
-    const auto& details = (*plan)["details"];
     const auto other = (*plan)["blocked_by"].asString();
     const auto earlier = unfinished_operation(request, choice);
     const bool resumes = !options.dry_run && earlier["id"] == other &&
@@ -70,19 +77,22 @@ int finalize_features(const FinalizeOptions& options, const ClusterChoice& choic
     if (!checked && checked.error().code != "NOTHING_TO_DO") {
         return report_error(terminal, checked.error());
     }
-    for (const auto& feature : details["left_disabled"]) {
-        terminal.write(fmt::format("{} stays disabled; add --eligible-leaders to enable it\n",
-                                   feature.asString()));
+    for (const auto& feature : details->left_disabled) {
+        terminal.write(
+            fmt::format("{} stays disabled; add --eligible-leaders to enable it\n", feature));
     }
     if (!checked) {
         terminal.write(checked.error().message + "\n");
         return kExitDone;
     }
     if (!options.dry_run) {
-        return follow_finalize(request, details["changes"], options.deadline, choice, terminal);
+        const auto confirmed = confirm_irreversible(kNoDowngrade, options.yes || resumes, terminal);
+        return confirmed
+                   ? follow_finalize(request, details->changes, options.waiting, choice, terminal)
+                   : report_error(terminal, confirmed.error());
     }
-    terminal.result()["changes"] = details["changes"];
-    for (const auto& change : details["changes"]) {
+    record_changes(details->changes, terminal);
+    for (const auto& change : details->changes) {
         terminal.write(feature_line(change) + " (dry run)\n");
     }
     return kExitDone;

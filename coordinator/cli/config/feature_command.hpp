@@ -12,14 +12,18 @@ namespace ballast::cli {
 inline constexpr const char* kUpgradeIsFinal =
     "the upgrade is final: the cluster cannot return to an older minor version of Kafka\n";
 
+inline constexpr const char* kNoDowngrade =
+    "Kafka cannot be downgraded to an older minor version afterwards.";
+
 struct FinalizeOptions {
     bool dry_run = false;
     bool eligible_leaders = false;
     std::string reason;
-    Deadline deadline;
+    bool yes = false;
+    Waiting waiting;
 };
 
-// Has the coordinator raise them, and waits for it even without --wait. Returns the exit code.
+// Has the coordinator raise them. Returns the exit code.
 int finalize_features(const FinalizeOptions& options, const ClusterChoice& choice,
                       Terminal& terminal);
 

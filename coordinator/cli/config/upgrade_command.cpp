@@ -33,19 +33,14 @@ Result<std::string> version_before(const Coordinator& coordinator) {
 int apply_upgrade_step(const std::string& assignment, const Reader& read,
                        const ClusterChoice& choice, Terminal& terminal,
                        std::string_view when_done = {}) {
-    const ApplyOptions options{.document = {.file = {}, .set = {assignment}},
-                               .reason = read.text("reason").value_or(""),
-                               .allow_client_errors = read.flag("allow-client-errors"),
-                               .dry_run = read.flag("dry-run"),
-                               .wait = read_wait(read),
-                               .deadline = read_deadline(read)};
+    const auto options = read_apply_options(read, {.file = {}, .set = {assignment}});
     const int code = run_apply(options, choice, terminal);
     if (code != kExitDone || terminal.result().get("changes", Json::Value()).empty()) {
         return code;
     }
     if (options.dry_run) {
         terminal.write("dry run: the version checks passed, and nothing was changed\n");
-    } else if (options.wait && !when_done.empty()) {
+    } else if (options.waiting.waits() && !when_done.empty()) {
         terminal.write(when_done);
     }
     return code;
@@ -60,7 +55,8 @@ int run_upgrade_finalize(const Reader& read, const ClusterChoice& choice, Termin
     const FinalizeOptions options{.dry_run = read.flag("dry-run"),
                                   .eligible_leaders = read.flag("eligible-leaders"),
                                   .reason = read.text("reason").value_or(""),
-                                  .deadline = read_deadline(read)};
+                                  .yes = read.flag("yes"),
+                                  .waiting = read_waiting(read).by_default()};
     start_operation_result(options.dry_run, terminal);
     const auto present = document_in_force(choice);
     if (!present) {
@@ -76,6 +72,12 @@ int run_upgrade_finalize(const Reader& read, const ClusterChoice& choice, Termin
                        {}});
     }
     const auto version = document::minor_version(present->kafka.version);
+    if (!options.dry_run && document::protocol_version(*present) != version) {
+        if (const auto confirmed = confirm_irreversible(kNoDowngrade, options.yes, terminal);
+            !confirmed) {
+            return report_error(terminal, confirmed.error());
+        }
+    }
     return apply_upgrade_step(fmt::format("kafka.config.{}={}", document::kProtocolKey, version),
                               read, choice, terminal, kUpgradeIsFinal);
 }
@@ -89,10 +91,10 @@ int run_upgrade_revert(const Reader& read, const ClusterChoice& choice, Terminal
                    : report_error(terminal, version.error());
 }
 
+constexpr OperationSpec kUpgradeOperation{.plans = true, .restarts = true};
+
 std::vector<OptionSpec> upgrade_options() {
-    return {operation_reason(), allow_client_errors_option(),
-            dry_run(),          wait_for_end(),
-            wait_timeout(),     result_output()};
+    return {allow_client_errors_option(), result_output()};
 }
 
 std::vector<ExitCodeSpec> upgrade_codes() {
@@ -123,6 +125,7 @@ CommandSpec upgrade_spec() {
             "with `ballast upgrade revert` or `ballast operations rollback` until you run `ballast "
             "upgrade finalize`. --dry-run also checks that the version is installed.",
         .options = std::move(options),
+        .operation = kUpgradeOperation,
         .examples = {{"ballast upgrade --to 3.9.2 --wait", "Upgrade and follow the progress"}},
         .exit_codes = upgrade_codes()};
 }
@@ -140,8 +143,11 @@ CommandSpec upgrade_finalize_spec() {
             "In KRaft mode, raises metadata.version and the other feature levels one at a time, "
             "without a restart. With ZooKeeper, raises the inter-broker protocol version, which "
             "takes another rolling restart of the brokers. You cannot downgrade Kafka afterwards. "
-            "The command does not ask for confirmation, so check with --dry-run first.",
+            "The command asks first on a terminal. In KRaft mode, it waits unless you add "
+            "--no-wait.",
         .options = std::move(options),
+        .operation = kUpgradeOperation,
+        .confirms = kDoNotAsk,
         .examples = {{"ballast upgrade finalize --wait", "Finalize the upgrade"}},
         .exit_codes = upgrade_codes()};
 }
@@ -155,6 +161,7 @@ CommandSpec upgrade_revert_spec() {
                 "of the cluster configuration stays unchanged. The downgrade is refused once "
                 "`ballast upgrade finalize` has started.",
             .options = upgrade_options(),
+            .operation = kUpgradeOperation,
             .examples = {{"ballast upgrade revert --wait", "Downgrade and follow the progress"}},
             .exit_codes = upgrade_codes()};
 }

@@ -5,6 +5,8 @@
 #include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
+#include "coordinator/cli/client/bootstrap.hpp"
+#include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/existing/connection_options.hpp"
 #include "coordinator/cli/output/errors.hpp"
@@ -13,6 +15,8 @@
 #include "coordinator/cli/status/pages.hpp"
 #include "coordinator/doctor/examination.hpp"
 #include "coordinator/doctor/report.hpp"
+#include "coordinator/platform/attached/attachment.hpp"
+#include "coordinator/state/cluster_index.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -177,7 +181,38 @@ int doctor_exit_code(const Json::Value& report, const std::string& fail_on) {
                : kExitDone;
 }
 
-Result<Json::Value> make_doctor_report(const Reader& read) {
+// Without an address or a file, it is the cluster that other commands would use.
+Result<coordinator::DirectCluster::Options> doctor_connection(const Reader& read,
+                                                              const ClusterChoice& choice,
+                                                              Terminal& terminal) {
+    coordinator::DirectCluster::Options options{
+        .bootstrap = read.text("bootstrap-server").value_or(""),
+        .properties = read.text("command-config").value_or("")};
+    if (!options.bootstrap.empty() || !options.properties.empty()) {
+        return options;
+    }
+    const auto folder = find_cluster(choice.name, choice.dir);
+    if (!folder) {
+        return fail(ErrorKind::invalid,
+                    "name a broker with --bootstrap-server HOST:PORT, or select a cluster that has "
+                    "a directory on this host with --name");
+    }
+    if (is_attached(*folder)) {
+        TRY(auto attachment, coordinator::read_attachment(*folder));
+        attachment.connection.allows_changes = false;
+        return attachment.connection;
+    }
+    TRY(const auto chosen, find_nodes(choice, {}));
+    options.bootstrap = bootstrap_of(chosen.nodes);
+    terminal.write_error(fmt::format(
+        "note: examining the plaintext listener at {}; if that is closed or lacks rights, pass the "
+        "output of `ballast client-config` with --command-config\n",
+        options.bootstrap));
+    return options;
+}
+
+Result<Json::Value> make_doctor_report(const Reader& read, const ClusterChoice& choice,
+                                       Terminal& terminal) {
     const auto rules = coordinator::audit_rules();
     const auto ignored = read.texts("ignore");
     for (const auto& code : ignored) {
@@ -187,9 +222,8 @@ Result<Json::Value> make_doctor_report(const Reader& read) {
                                                         code));
         }
     }
-    TRY(const auto cluster,
-        coordinator::DirectCluster::open({.bootstrap = read.text("bootstrap-server").value_or(""),
-                                          .properties = read.text("command-config").value_or("")}));
+    TRY(const auto connection, doctor_connection(read, choice, terminal));
+    TRY(const auto cluster, coordinator::DirectCluster::open(connection));
     TRY(const auto facts, coordinator::examine(cluster, read.duration("timeout")));
     auto report = coordinator::doctor_report(facts);
     for (const auto& finding : std::exchange(report["findings"], Json::arrayValue)) {
@@ -200,9 +234,9 @@ Result<Json::Value> make_doctor_report(const Reader& read) {
     return report;
 }
 
-int run_doctor(const Reader& read, const ClusterChoice& /*choice*/, Terminal& terminal) {
+int run_doctor(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     forbid_core_dumps();
-    const auto report = make_doctor_report(read);
+    const auto report = make_doctor_report(read, choice, terminal);
     if (!report) {
         return report_error(terminal, report.error());
     }
@@ -220,7 +254,8 @@ std::vector<CommandSpec> doctor_rows() {
          .text = "Reports health, which brokers may stop, a plan for a rolling restart, balance, "
                  "consumer lag, certificate expiry, risky settings, and what blocks a move to "
                  "KRaft or Kafka 4. It works with Kafka 2.8 and later, and needs no agents, no "
-                 "coordinator and no Java.\nThe login needs five ACLs: Describe and "
+                 "coordinator and no Java. Without an address or a file, it examines the current "
+                 "cluster.\nThe login needs five ACLs: Describe and "
                  "DescribeConfigs on the cluster and on all topics, and Describe on all groups.",
          .options = {bootstrap_option(),
                      client_config_option(),

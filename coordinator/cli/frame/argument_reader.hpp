@@ -87,6 +87,11 @@ class Reader {
         return out;
     }
 
+    bool waits_by_default() const {
+        const auto& operation = arguments_.command->operation;
+        return operation && operation->waits != Waits::on_request;
+    }
+
     std::string_view path() const { return arguments_.command->path; }
     const std::string& argument() const { return arguments_.positionals.front(); }
     const std::vector<std::string>& all_arguments() const { return arguments_.positionals; }
@@ -95,14 +100,17 @@ class Reader {
     const Arguments& arguments_;
 };
 
-// `--wait`, or `--timeout`, which implies it.
-inline bool read_wait(const Reader& read) {
-    return read.flag("wait") || read.flag("timeout");
-}
-
 inline Deadline read_deadline(const Reader& read) {
     return {.timeout =
                 read.flag("timeout") ? std::optional(read.duration("timeout")) : std::nullopt};
+}
+
+inline Waiting read_waiting(const Reader& read) {
+    Waiting waiting{.is_default = read.waits_by_default(), .deadline = read_deadline(read)};
+    if (read.flag("no-wait") || read.flag("wait") || read.flag("timeout")) {
+        waiting.choice = !read.flag("no-wait");
+    }
+    return waiting;
 }
 
 }  // namespace ballast::cli

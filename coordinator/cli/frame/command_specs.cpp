@@ -1,5 +1,6 @@
 #include "coordinator/cli/frame/command_specs.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace ballast::cli {
@@ -91,22 +92,12 @@ OptionSpec dry_run() {
         .name = "dry-run", .value = flag(), .help = "Show what would change, and change nothing"};
 }
 
-OptionSpec operation_reason() {
-    return {.name = "reason",
-            .value = value(ValueKind::text, "TEXT"),
-            .help = "A reason to record with the operation and in the events"};
-}
-
-OptionSpec wait_for_end() {
-    return {.name = "wait",
+OptionSpec allow_unavailable(std::string_view help) {
+    return {.name = "allow-unavailable",
             .value = flag(),
-            .help = "Show the progress and wait until the operation finishes"};
-}
-
-OptionSpec wait_timeout() {
-    return timeout("",
-                   "Wait at most this long, then exit with 5 while the work continues; implies "
-                   "--wait (default: no limit)");
+            .help = help.empty()
+                        ? "Also restart brokers with partitions that can never spare a replica"
+                        : help};
 }
 
 ArgumentSpec any_nodes() {
@@ -123,6 +114,53 @@ OptionSpec restart_command() {
                 "For an attached cluster, the command that restarts the broker {host}, {port} or "
                 "{id}; it "
                 "is stored for later rolls"};
+}
+
+namespace {
+
+std::vector<OptionSpec> operation_options(const OperationSpec& operation) {
+    std::vector<OptionSpec> options;
+    if (operation.restarts) {
+        options.push_back(allow_unavailable(operation.unavailable_help));
+    }
+    if (operation.starts) {
+        options.push_back({.name = "reason",
+                           .value = value(ValueKind::text, "TEXT"),
+                           .help = "A reason to record with the change and in the events"});
+    }
+    if (operation.plans) {
+        options.push_back(dry_run());
+    }
+    const bool waits = operation.waits != Waits::on_request;
+    options.push_back({.name = "wait",
+                       .value = flag(),
+                       .help = waits ? "Wait for the result (this is the default)"
+                                     : "Show the progress and wait until the operation finishes"});
+    options.push_back(
+        {.name = "no-wait",
+         .value = flag(),
+         .help = operation.waits == Waits::always
+                     ? "Is refused, because this command must see the work through"
+                     : "Exit with 0 as soon as the request is accepted, while the work continues"});
+    options.push_back(
+        timeout(operation.timeout, operation.timeout_help.empty()
+                                       ? "Wait at most this long, then exit with 5 while the work "
+                                         "continues; implies --wait (default: no limit)"
+                                       : operation.timeout_help));
+    return options;
+}
+
+}  // namespace
+
+void add_shared_options(CommandSpec& command) {
+    auto shared =
+        command.operation ? operation_options(*command.operation) : std::vector<OptionSpec>();
+    if (!command.confirms.empty()) {
+        shared.push_back({.letter = 'y', .name = "yes", .value = flag(), .help = command.confirms});
+    }
+    auto& options = command.options;
+    options.insert(std::ranges::find(options, 'o', &OptionSpec::letter), shared.begin(),
+                   shared.end());
 }
 
 }  // namespace ballast::cli

@@ -10,6 +10,8 @@ constexpr std::int64_t kMaxRevision = 1'000'000;
 constexpr std::string_view kNoCoordinator =
     "the coordinator is unreachable, or the cluster state is unknown";
 
+constexpr std::string_view kDoNotAsk = "Do not ask for confirmation";
+
 ValueSpec flag();
 ValueSpec value(ValueKind kind, std::string_view placeholder);
 ValueSpec choice(std::string_view placeholder, std::vector<std::string_view> choices);
@@ -25,16 +27,16 @@ ValueSpec odd_integer(std::string_view placeholder, std::int64_t smallest, std::
 OptionSpec output(std::vector<std::string_view> formats);
 // `-o` of a command that prints prose: with JSON or YAML, see Terminal::collect_result().
 OptionSpec result_output(std::string_view name = "output");
-// `--timeout` of a command that starts an operation; it implies `--wait`.
-OptionSpec wait_timeout();
 OptionSpec timeout(std::string_view fallback, std::string_view help);
 OptionSpec since();
 OptionSpec follow();
 OptionSpec level();
 ArgumentSpec any_nodes();
 OptionSpec dry_run();
-OptionSpec operation_reason();
-OptionSpec wait_for_end();
+OptionSpec allow_unavailable(std::string_view help = {});
 OptionSpec restart_command();
+
+// Adds the options that follow from CommandSpec::operation and CommandSpec::confirms.
+void add_shared_options(CommandSpec& command);
 
 }  // namespace ballast::cli

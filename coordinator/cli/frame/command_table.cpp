@@ -15,6 +15,7 @@ std::span<const CommandSpec> command_table() {
         for (const auto rows : kCommandRows) {
             std::ranges::move(rows(), std::back_inserter(table));
         }
+        std::ranges::for_each(table, add_shared_options);
         return table;
     }();
     return kTable;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <string_view>
 #include <vector>
@@ -72,6 +73,25 @@ struct ExitCodeSpec {
     std::string_view meaning;
 };
 
+enum class Waits : std::uint8_t {
+    on_request,  // It returns once the operation has started, unless --wait or --timeout is given.
+    by_default,  // It follows the operation, unless --no-wait is given.
+    always,      // The command itself finishes the work, so it refuses --no-wait.
+};
+
+// How a command treats its operation. Its shared options follow from this: --wait, --no-wait and
+// --timeout always, and --reason, --dry-run and --allow-unavailable as noted.
+struct OperationSpec {
+    Waits waits = Waits::on_request;
+    bool starts = true;     // It starts the operation instead of steering one, and takes --reason.
+    bool plans = false;     // It takes --dry-run.
+    bool restarts = false;  // It takes --allow-unavailable.
+    std::string_view timeout = {};  // This is the default; without one, there is no limit.
+    // These replace the usual help texts.
+    std::string_view timeout_help = {};
+    std::string_view unavailable_help = {};
+};
+
 // Runs a command whose arguments have been checked, and returns its exit code.
 using Handler = int (*)(const Reader& read, const ClusterChoice& choice, Terminal& terminal);
 
@@ -81,7 +101,9 @@ struct CommandSpec {
     std::string_view summary;  // one line
     std::string_view text;     // what it does; paragraphs are separated by a line feed
     std::vector<ArgumentSpec> arguments;
-    std::vector<OptionSpec> options;
+    std::vector<OptionSpec> options;  // command_table() adds the shared ones
+    std::optional<OperationSpec> operation = {};
+    std::string_view confirms = {};  // If the command can ask a question, this is the help of -y.
     std::vector<ExampleSpec> examples;
     std::vector<ExitCodeSpec> exit_codes;  // beside 2, which all have
     bool hidden = false;                   // for completion scripts, not for people

@@ -26,6 +26,20 @@ struct Deadline {
     Deadline followed_by(std::string step) const { return {timeout, start, std::move(step)}; }
 };
 
+// Whether a command follows its operation, and for how long.
+struct Waiting {
+    // It is true with --wait or --timeout, false with --no-wait, and otherwise empty.
+    std::optional<bool> choice = {};
+    bool is_default = true;
+    Deadline deadline = {};
+
+    bool waits() const { return choice.value_or(is_default); }
+    Waiting by_default() const { return {choice, true, deadline}; }
+    Waiting followed_by(std::string step) const {
+        return {choice, is_default, deadline.followed_by(std::move(step))};
+    }
+};
+
 inline constexpr const char* kRunAgain = "run this command again to complete the remaining steps";
 
 }  // namespace ballast::cli

@@ -72,9 +72,35 @@ std::optional<UsageError> settle_positionals(Arguments& arguments) {
     return std::nullopt;
 }
 
+// It must run before the defaults are filled in.
+std::optional<UsageError> check_no_wait(const Arguments& arguments) {
+    const auto& operation = arguments.command->operation;
+    const auto& options = arguments.options;
+    if (!operation || !options.contains("no-wait")) {
+        return std::nullopt;
+    }
+    const std::string path(arguments.command->path);
+    if (operation->waits == Waits::always) {
+        return UsageError{
+            path, "this command must wait, because only its end tells that it is safe to continue",
+            "omit --no-wait, and limit the wait with --timeout"};
+    }
+    if (options.contains("wait") ||
+        (operation->waits == Waits::on_request && options.contains("timeout"))) {
+        return UsageError{path,
+                          fmt::format("--{} and --no-wait contradict each other",
+                                      options.contains("wait") ? "wait" : "timeout"),
+                          "give only one of them"};
+    }
+    return std::nullopt;
+}
+
 }  // namespace
 
 std::optional<UsageError> settle(Arguments& arguments) {
+    if (auto error = check_no_wait(arguments)) {
+        return error;
+    }
     for (const auto options : {global_options(), std::span(arguments.command->options)}) {
         for (const OptionSpec& option : options) {
             if (auto error = settle_option(option, arguments)) {
@@ -84,10 +110,6 @@ std::optional<UsageError> settle(Arguments& arguments) {
     }
     if (auto error = settle_positionals(arguments)) {
         return error;
-    }
-    if (arguments.options.contains("wait") && arguments.options.contains("no-wait")) {
-        return UsageError{std::string(arguments.command->path),
-                          "--wait and --no-wait contradict each other", "give only one of them"};
     }
     return check_alternatives(arguments);
 }

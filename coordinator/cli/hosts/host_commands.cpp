@@ -111,7 +111,7 @@ int run_hosts_remove(const Reader& read, const ClusterChoice& choice, Terminal& 
                     "`ballast node uninstall` on that host.\n",
                     read.argument()));
     if (read.flag("rotate-password")) {
-        return rotate_inter_broker_password(false, {}, choice, terminal);
+        return rotate_inter_broker_password({}, choice, terminal);
     }
     terminal.write(terminal.suggested(
         "If it has ever run a node, it still knows the inter-broker password, which gives full "

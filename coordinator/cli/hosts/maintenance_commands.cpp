@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <span>
 
+#include "common/agent_api/old_versions.hpp"
 #include "common/base/display_width.hpp"
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
@@ -83,7 +84,7 @@ Result<MaintenanceClient> maintenance_client(const std::string& named,
 // The coordinator may be away for a while, for example because its own host is being patched.
 Result<Json::Value> ask_or_wait(const MaintenanceClient& client, const Json::Value& body) {
     auto answer = client.send(body);
-    if (!answer && lacks_route(answer.error(), "/maintenance")) {
+    if (!answer && agent_api::lacks_route(answer.error(), "/maintenance")) {
         return std::unexpected(outdated_coordinator());
     }
     if (answer || (answer.error().kind != ErrorKind::unreachable &&
@@ -153,7 +154,8 @@ Result<void> await_maintenance(const MaintenanceClient& client, const Reader& re
         if (!message.empty() && std::exchange(shown, message) != message) {
             terminal.write(client.prefix + message + "\n");
         }
-        if (answer["state"] == (starts ? "ready" : "ended")) {
+        if (answer["state"] == (starts ? "ready" : "ended") ||
+            (read.flag("no-wait") && answer["state"] != "waiting")) {
             return {};
         }
         if (answer["operation"] != "") {
@@ -323,15 +325,16 @@ std::vector<CommandSpec> maintenance_rows() {
              "and the command waits for its turn again.\nOn a host with several clusters, it "
              "covers all of them, unless one is selected.",
          .arguments = {host},
-         .options = {{.name = "allow-unavailable",
-                      .value = flag(),
-                      .help = "Accept downtime for partitions and quorums that can never spare a "
-                              "node"},
-                     operation_reason(),
-                     timeout("",
-                             "Give up after this long, and undo what has begun (default: no "
-                             "limit)"),
-                     result_output()},
+         .options = {result_output()},
+         .operation =
+             OperationSpec{
+                 .waits = Waits::always,
+                 .restarts = true,
+                 .timeout_help =
+                     "Give up after this long, and undo what has begun (default: no limit)",
+                 .unavailable_help =
+                     "Accept downtime for partitions and quorums that can never spare a "
+                     "node"},
          .examples = {{"ballast maintenance start", "Prepare this host"},
                       {"ballast maintenance start b --timeout 30m", "Prepare host b"}},
          .exit_codes =
@@ -348,10 +351,8 @@ std::vector<CommandSpec> maintenance_rows() {
                  "maintenance.\nIf the nodes make no progress, it prints the cause and keeps "
                  "waiting, and other operations may run meanwhile.",
          .arguments = {host},
-         .options = {timeout("",
-                             "Stop waiting after this long; the work continues (default: no "
-                             "limit)"),
-                     result_output()},
+         .options = {result_output()},
+         .operation = OperationSpec{.waits = Waits::by_default, .starts = false},
          .examples = {{"ballast maintenance end", "Return this host to service"}},
          .exit_codes = {
              {0, "the host is back in service"},

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "common/agent_api/at_once.hpp"
+#include "common/agent_api/old_versions.hpp"
 #include "common/base/display_width.hpp"
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
@@ -185,7 +186,7 @@ class ClusterUpdate {
     Result<void> update_hosts() {
         TRY(const auto before, running_coordinator(folder_));
         const auto asked = request_update(before);
-        if (!asked && lacks_route(asked.error(), "/v1/update")) {
+        if (!asked && agent_api::lacks_route(asked.error(), "/v1/update")) {
             open_steps.push_back(fmt::format(
                 "the coordinator runs Ballast {}; install the package on its host, run `sudo "
                 "ballast update` there, and repeat this command",

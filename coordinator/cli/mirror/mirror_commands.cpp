@@ -261,7 +261,7 @@ class MirrorCommand {
     }
 
     Result<void> ask_consent(std::string_view effect, const char* flag) {
-        if (read_.flag(flag) ||
+        if (read_.flag(flag) || read_.flag("yes") ||
             terminal_.confirm(fmt::format("{} Type its name to go on: ", effect), name_)) {
             return {};
         }
@@ -463,10 +463,11 @@ std::vector<CommandSpec> mirror_rows() {
                  "that the mirror has stored. It is refused while the mirror reaches the source. "
                  "A group that already uses this cluster is left alone.",
          .arguments = {name},
-         .options = {{.name = "accept-loss", .value = flag(), .help = "Do not ask"},
+         .options = {{.name = "accept-loss", .value = flag(), .help = "The same as --yes"},
                      overwrite,
                      dry_run(),
                      result_output()},
+         .confirms = "Do not ask, even though records may be lost",
          .examples = {{"ballast mirror failover old", ""}},
          .exit_codes = {{0, "the clients can start on this cluster"}, unreachable, refused}},
         {.path = "mirror delete",
@@ -474,8 +475,8 @@ std::vector<CommandSpec> mirror_rows() {
          .summary = "Delete a mirror, and keep the copied topics",
          .text = "Stop `ballast mirror run` first.",
          .arguments = {name},
-         .options = {{.letter = 'y', .name = "yes", .value = flag(), .help = "Do not ask"},
-                     result_output()},
+         .options = {result_output()},
+         .confirms = kDoNotAsk,
          .examples = {{"ballast mirror delete old", ""}},
          .exit_codes = {{0, "the mirror is deleted"}, {1, "there is no such mirror"}, refused}}};
 }

@@ -76,9 +76,9 @@ Error of_node(const NodeIdentity& node, Error error) {
 Result<UpgradeOutcome> upgrade_agent(const UpgradePorts& ports, const UpgradeRequest& request,
                                      const NodeIdentity& node) {
     const SteadyTime begin = ports.clock.steady();
-    agent_api::NodeOrder order{.node = node,
-                               .command = agent_api::make_command(agent_api::Verb::upgrade_agent,
-                                                                  "ballast agent upgrade")};
+    agent_api::NodeOrder order{
+        .node = node,
+        .command = agent_api::make_command(agent_api::Verb::upgrade_agent, request.reason)};
     order.command.binary = request.binary;
     order.command.sha256 = request.sha256;
     UpgradeOutcome outcome;

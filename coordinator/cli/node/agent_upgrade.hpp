@@ -18,6 +18,7 @@ struct UpgradeRequest {
     std::string binary;  // absolute, on the nodes' machine
     std::string sha256;
     std::chrono::milliseconds timeout{0};  // for each node
+    std::string reason = "ballast agent upgrade";
 };
 
 struct UpgradePorts {

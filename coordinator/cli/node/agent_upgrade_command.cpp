@@ -13,7 +13,6 @@
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/interrupt_wait.hpp"
 #include "coordinator/cli/node/agent_upgrade.hpp"
-#include "coordinator/cli/node/node_order_command.hpp"
 #include "coordinator/cli/node/node_result.hpp"
 #include "coordinator/cli/node/several_nodes.hpp"
 #include "coordinator/cli/output/errors.hpp"
@@ -38,7 +37,8 @@ Result<UpgradeRequest> request_of(const Reader& read) {
     TRY(const std::string content, read_file(binary, kLargestBinary));
     return UpgradeRequest{.binary = binary.string(),
                           .sha256 = sha256_hex(content),
-                          .timeout = read.duration("timeout")};
+                          .timeout = read.duration("timeout"),
+                          .reason = read.text("reason").value_or(UpgradeRequest{}.reason)};
 }
 
 // What each node says of itself; one that says nothing is all empty.
@@ -52,12 +52,12 @@ std::map<std::string, agent_api::NodeReport> reports_by_name(
     return found;
 }
 
-std::optional<int> upgrade_by_coordinator(const UpgradeRequest& request, const ChosenNodes& chosen,
-                                          const ClusterChoice& choice,
+std::optional<int> upgrade_by_coordinator(const UpgradeRequest& request, bool waits,
+                                          const ChosenNodes& chosen, const ClusterChoice& choice,
                                           const agent_api::Agents& agents, Terminal& terminal) {
     Json::Value body;
     body["kind"] = "agent-upgrade";
-    body["reason"] = "ballast agent upgrade";
+    body["reason"] = request.reason;
     body["binary"] = request.binary;
     body["sha256"] = request.sha256;
     body["progress_deadline_seconds"] =
@@ -77,7 +77,11 @@ std::optional<int> upgrade_by_coordinator(const UpgradeRequest& request, const C
     };
     // The timeout is per node. The extra one lets the coordinator report a stuck node first.
     const auto most = request.timeout * (std::ssize(chosen.nodes) + 1);
-    return have_done(choice, {.request = body, .most = most, .line = line}, terminal);
+    return have_done(choice,
+                     {.request = body,
+                      .waiting = {.choice = waits, .deadline = {.timeout = most}},
+                      .line = line},
+                     terminal);
 }
 
 int run_agent_upgrade(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
@@ -93,10 +97,10 @@ int run_agent_upgrade(const Reader& read, const ClusterChoice& choice, Terminal&
     if (!agents) {
         return report_error(terminal, agents.error());
     }
-    // One is told directly, whatever the coordinator does.
-    if (chosen->nodes.size() > 1) {
+    // One is told directly, whatever the coordinator does, but only a coordinator needs no waiting.
+    if (const bool waits = !read.flag("no-wait"); chosen->nodes.size() > 1 || !waits) {
         if (const auto code =
-                upgrade_by_coordinator(*request, *chosen, choice, *agents, terminal)) {
+                upgrade_by_coordinator(*request, waits, *chosen, choice, *agents, terminal)) {
             return *code;
         }
     }
@@ -125,9 +129,10 @@ CommandSpec agent_upgrade_spec() {
                      .value = value(ValueKind::file, "PATH"),
                      .help = "Path of the new ballast-agent binary on the nodes' host",
                      .required = true},
-                    wait_by_default(),
-                    timeout("60s", "How long to wait for each new agent"),
                     result_output()},
+        .operation = OperationSpec{.waits = Waits::by_default,
+                                   .timeout = "60s",
+                                   .timeout_help = "How long to wait for each new agent"},
         .examples = {{"ballast agent upgrade --binary ./ballast-agent",
                       "Upgrade the agents of all nodes"},
                      {"ballast agent upgrade kafka-0 --binary ./ballast-agent",

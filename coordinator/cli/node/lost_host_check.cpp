@@ -6,6 +6,7 @@
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/node/lost_host.hpp"
 #include "coordinator/cli/operations/staged_operation.hpp"
+#include "coordinator/contract/codec.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -28,17 +29,15 @@ Result<std::string> why_volumes_are_needed(const NodeIdentity& node, const Clust
     if (node.role != Role::kafka) {
         return "";
     }
-    Json::Value request;
-    request["kind"] = "replace-node";
-    request["node"] = node.name;
-    TRY(const auto plan, plan_staged(request, choice));
-    if (!plan["details"]["data_loss"].isBool()) {
+    TRY(const auto plan,
+        plan_staged(contract::request_body(contract::ReplaceNode{node.name}, {}), choice));
+    TRY(const auto details, contract::details_of<contract::ReplaceNode>(plan));
+    if (!details.data_loss) {
         TRY_VOID(check_staged_plan(plan));
     }
-    return plan["details"]["data_loss"].asBool()
-               ? fmt::format("{} was the last in-sync replica of\n{}", node.name,
-                             plan["details"]["partitions"].asString())
-               : "";
+    return details.data_loss == true ? fmt::format("{} was the last in-sync replica of\n{}",
+                                                   node.name, details.partitions.value_or(""))
+                                     : "";
 }
 
 }  // namespace

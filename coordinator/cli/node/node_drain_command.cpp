@@ -8,6 +8,7 @@
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/node/several_nodes.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
+#include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/operations/drained_brokers.hpp"
@@ -63,15 +64,16 @@ Result<std::vector<Json::Value>> request_drain_change(const Coordinator& coordin
     std::set others(arguments.begin(), arguments.end());
     const bool undrains = read.path() == "node undrain";
     TRY(auto drains, find_drains(coordinator, others, undrains));
-    for (const auto& drain : drains) {
+    for (auto& drain : drains) {
         // Resuming ends a complete drain, and continues any other.
         const bool is_complete = drain["code"] == coordinator::kDrained;
         if (undrains ? drain["ended"].isNull() : !is_complete && drain["state"] == "PAUSED") {
-            TRY_VOID(ask_coordinator(
-                coordinator, {.method = "POST",
-                              .target = fmt::format("/v1/operations/{}/{}", drain["id"].asString(),
-                                                    undrains && !is_complete ? "cancel" : "resume"),
-                              .body = "{}"}));
+            TRY(drain, ask_coordinator(
+                           coordinator,
+                           {.method = "POST",
+                            .target = fmt::format("/v1/operations/{}/{}", drain["id"].asString(),
+                                                  undrains && !is_complete ? "cancel" : "resume"),
+                            .body = "{}"}));
         }
     }
     if (undrains) {
@@ -115,7 +117,7 @@ int report_drain_end(const Json::Value& end, bool undrains, Terminal& terminal) 
 }
 
 int run_node_drain(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto deadline = read_deadline(read);
+    const auto waiting = read_waiting(read);
     const auto coordinator = coordinator_of(choice);
     const auto drains = coordinator ? request_drain_change(*coordinator, read, terminal)
                                     : std::unexpected(coordinator.error());
@@ -123,13 +125,22 @@ int run_node_drain(const Reader& read, const ClusterChoice& choice, Terminal& te
         return report_not_begun(drains.error(), terminal);
     }
     int code = kExitDone;
-    for (const auto& drain : *drains) {
+    bool has_stopped_waiting = false;
+    const auto follow = [&](const Coordinator& server, const Json::Value& drain) {
         const auto end = watch_operation(
-            *coordinator, drain["id"].asString(), terminal, [](const Json::Value&) {}, deadline);
-        if (!end) {
-            return end.error();
+            server, drain["id"].asString(), terminal, [](const Json::Value&) {}, waiting.deadline);
+        has_stopped_waiting = !end;
+        return end ? report_drain_end(*end, read.path() == "node undrain", terminal) : end.error();
+    };
+    for (const auto& drain : *drains) {
+        const int followed = run_operation({.waiting = waiting,
+                                            .begin = [&](const Coordinator&) { return drain; },
+                                            .follow = follow},
+                                           choice, terminal);
+        if (has_stopped_waiting) {
+            return followed;
         }
-        code = std::max(code, report_drain_end(*end, read.path() == "node undrain", terminal));
+        code = std::max(code, followed);
     }
     return code;
 }
@@ -137,8 +148,6 @@ int run_node_drain(const Reader& read, const ClusterChoice& choice, Terminal& te
 }  // namespace
 
 std::vector<CommandSpec> node_drain_rows() {
-    auto limit = wait_timeout();
-    limit.help = "Stop waiting after this long; the operation continues";
     const CommandSpec drain{
         .path = "node drain",
         .run = run_node_drain,
@@ -152,7 +161,8 @@ std::vector<CommandSpec> node_drain_rows() {
         .arguments = {{.value = value(ValueKind::node, "NODE"),
                        .help = "Broker names, such as kafka-0",
                        .many = true}},
-        .options = {operation_reason(), limit, result_output()},
+        .options = {result_output()},
+        .operation = OperationSpec{.waits = Waits::by_default},
         .examples = {{"ballast node drain kafka-1", "Prepare a broker for work on its host"}},
         .exit_codes = {
             {0, "done"},
@@ -167,7 +177,8 @@ std::vector<CommandSpec> node_drain_rows() {
              .text = "Restores the original replica order and elects the preferred leaders in "
                      "steps. Name all brokers that were drained together.",
              .arguments = drain.arguments,
-             .options = {limit, result_output()},
+             .options = {result_output()},
+             .operation = OperationSpec{.waits = Waits::by_default, .starts = false},
              .examples = {{"ballast node undrain kafka-1", "End the maintenance of a broker"}},
              .exit_codes = drain.exit_codes}};
 }

@@ -1,5 +1,4 @@
-#include "coordinator/cli/node/node_order_command.hpp"
-
+// `ballast node stop`, `start`, `restart`, `hold` and `release`.
 #include <fmt/format.h>
 #include <json/value.h>
 
@@ -98,7 +97,10 @@ std::optional<int> restart_by_coordinator(const OrderRequest& request,
         return progress_line(terminal, name, Colour::green, "SERVING",
                              "restarted, " + seconds_text(took));
     };
-    return have_done(choice, {.request = body, .most = request.timeout, .line = line}, terminal);
+    return have_done(
+        choice,
+        {.request = body, .waiting = {.deadline = {.timeout = request.timeout}}, .line = line},
+        terminal);
 }
 
 // The sick nodes come first, because the healthy ones may not be safe to stop without them.
@@ -169,12 +171,6 @@ int run_node_order_command(const Reader& read, const ClusterChoice& choice, Term
     return run_node_order(options, choice, terminal);
 }
 
-OptionSpec reason_option() {
-    return {.name = "reason",
-            .value = value(ValueKind::text, "TEXT"),
-            .help = "Reason to record in the node's status and events"};
-}
-
 OptionSpec force_after_option() {
     return {.name = "force-after",
             .value = value(ValueKind::duration, "DURATION"),
@@ -184,18 +180,18 @@ OptionSpec force_after_option() {
 }
 
 std::vector<OptionSpec> order_options(bool ends_jvm) {
-    std::vector<OptionSpec> options{reason_option()};
-    if (ends_jvm) {
-        options.push_back(force_after_option());
-    }
-    options.push_back(wait_by_default());
-    options.push_back({.name = "no-wait",
-                       .value = flag(),
-                       .help = "Return as soon as the agent has accepted the request"});
-    options.push_back(
-        timeout("10m", "How long to wait for all nodes to reach the requested state"));
-    options.push_back(result_output());
-    return options;
+    return ends_jvm ? std::vector{force_after_option(), result_output()}
+                    : std::vector{result_output()};
+}
+
+constexpr OperationSpec order_operation(bool restarts = false) {
+    return {.waits = Waits::by_default,
+            .restarts = restarts,
+            .timeout = "10m",
+            .timeout_help = "How long to wait for all nodes to reach the requested state",
+            .unavailable_help =
+                "Has no effect, because partitions that can never spare a replica do not hold up "
+                "this command"};
 }
 
 std::vector<ArgumentSpec> one_or_more_nodes() {
@@ -228,6 +224,7 @@ CommandSpec node_stop_spec() {
             "across agent restarts and `ballast up` until you run `ballast node start`.",
         .arguments = one_or_more_nodes(),
         .options = order_options(true),
+        .operation = order_operation(),
         .examples = {{"ballast node stop kafka-1 --reason 'disk replaced'",
                       "Stop a broker and record why"},
                      {"ballast node stop kafka-1 --force-after 5m",
@@ -245,6 +242,7 @@ CommandSpec node_start_spec() {
             "so a node stays HELD if the cause has not been fixed.",
         .arguments = one_or_more_nodes(),
         .options = order_options(false),
+        .operation = order_operation(),
         .examples = {{"ballast node start kafka-1", "Start a broker and wait until it is ready"}},
         .exit_codes = order_exit_codes("the nodes are ready")};
 }
@@ -266,6 +264,7 @@ CommandSpec node_restart_spec() {
             "a warning.",
         .arguments = one_or_more_nodes(),
         .options = order_options(true),
+        .operation = order_operation(true),
         .examples = {{"ballast node restart kafka-0 kafka-1 kafka-2",
                       "Restart three brokers in turn"}},
         .exit_codes = order_exit_codes("the nodes were restarted and are ready")};
@@ -281,6 +280,7 @@ CommandSpec node_hold_spec() {
                 "refused with ON_HOLD.",
             .arguments = one_or_more_nodes(),
             .options = order_options(false),
+            .operation = order_operation(),
             .examples = {{"ballast node hold kafka-1 --reason 'analyzing a heap dump'",
                           "Keep Ballast from restarting a broker"}},
             .exit_codes = order_exit_codes("the nodes are on hold")};
@@ -295,16 +295,13 @@ CommandSpec node_release_spec() {
             "Resumes normal supervision. If a node should be running but is not, it is started.",
         .arguments = one_or_more_nodes(),
         .options = order_options(false),
+        .operation = order_operation(),
         .examples = {{"ballast node release kafka-1", "Return a broker to normal supervision"}},
         .exit_codes = order_exit_codes(
             "the holds are released, and the nodes that should be running are ready")};
 }
 
 }  // namespace
-
-OptionSpec wait_by_default() {
-    return {.name = "wait", .value = flag(), .help = "Wait for the result (this is the default)"};
-}
 
 std::vector<CommandSpec> node_order_rows() {
     return {node_stop_spec(), node_start_spec(), node_restart_spec(), node_hold_spec(),

@@ -10,13 +10,13 @@
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/interrupt_wait.hpp"
 #include "coordinator/cli/node/lost_host.hpp"
-#include "coordinator/cli/node/node_order_command.hpp"
 #include "coordinator/cli/node/node_result.hpp"
-#include "coordinator/cli/operations/operation_show.hpp"
+#include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/operations/staged_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/progress.hpp"
+#include "coordinator/contract/codec.hpp"
 #include "coordinator/platform/external_nodes.hpp"
 #include "coordinator/platform/local/local_nodes.hpp"
 #include "coordinator/reconcile/actions/action.hpp"
@@ -30,36 +30,45 @@ namespace {
 
 struct NodeReplacement {
     std::string node;
-    Json::Value request;                   // only the members of this kind of operation
-    bool yes = false;                      // do not ask for the cluster's name
+    contract::ReplaceNode request;
+    bool yes = false;  // do not ask for the cluster's name
+    bool is_preview = false;
+    std::string reason;
+    bool waits = true;
     std::chrono::milliseconds timeout{0};  // begins after the prompt
     const ClusterChoice& choice;
     Terminal& terminal;
+
+    Waiting waiting() const { return {.choice = waits, .deadline = {.timeout = timeout}}; }
 };
 
 // Shows what a plan loses, and then its refusal or the prompt. Returns the exit code.
 int review_replacement(const NodeReplacement& replacement, const std::string& cluster,
-                       const Json::Value& details, const Result<void>& checked) {
+                       const contract::ReplaceNode::Details& details, const Result<void>& checked) {
     auto& terminal = replacement.terminal;
-    if (details.isMember("node")) {
-        terminal.result()["node"] = details["node"];
-        terminal.result()["data_loss"] = details["data_loss"];
+    const bool loses_records = details.data_loss.value_or(false);
+    if (details.node) {
+        terminal.result()["node"] = *details.node;
+        terminal.result()["data_loss"] = loses_records;
     }
-    if (details.isMember("warning")) {
-        print_warning(terminal, details["warning"].asString());
+    if (details.warning) {
+        print_warning(terminal, *details.warning);
     }
-    const bool loses_records = details["data_loss"].asBool();
-    if (details.isMember("loss")) {
-        print_warning(terminal, details["loss"].asString());
+    if (details.loss) {
+        print_warning(terminal, *details.loss);
     } else if (loses_records) {
         terminal.write_error(fmt::format("{} was the last in-sync replica of\n{}", replacement.node,
-                                         details["partitions"].asString()));
+                                         details.partitions.value_or("")));
     }
     if (!checked) {
-        return report_error(terminal, checked.error(), details["next"].asString());
+        return report_error(terminal, checked.error(), details.next.value_or(""));
     }
-    if (loses_records && !replacement.yes &&
-        !terminal.confirm("These records will be lost permanently.", cluster)) {
+    if (replacement.is_preview) {
+        terminal.result()["dry_run"] = true;
+        terminal.write(fmt::format("dry run: {} can be replaced, and nothing was changed\n",
+                                   replacement.node));
+    } else if (loses_records && !replacement.yes &&
+               !terminal.confirm("These records will be lost permanently.", cluster)) {
         return report_error(
             terminal,
             {ErrorKind::refused, "the loss was not confirmed, so nothing was changed", {}});
@@ -115,11 +124,12 @@ bool has_accepted_loss(const Json::Value& goal) {
 }
 
 // An operation cannot accept a loss after it has started. The plan then says to cancel it first.
-bool may_resume(const Json::Value& earlier, const Json::Value& request) {
+bool may_resume(const Json::Value& earlier, const contract::ReplaceNode& request) {
     const auto& goal = earlier["goal"];
     const bool accepts_more =
-        request["accept_loss"].asBool() &&
-        (goal["accepted_loss"].empty() || goal["also_lost"] != request["also_lost"]);
+        request.accept_loss == true &&
+        (goal["accepted_loss"].empty() ||
+         goal["also_lost"] != text_array(request.also_lost.value_or(contract::Names())));
     return !earlier.isNull() && (is_moving(earlier) || !accepts_more);
 }
 
@@ -132,13 +142,13 @@ std::optional<int> replace_through_coordinator(const NodeReplacement& replacemen
         return std::nullopt;
     }
     auto request = replacement.request;
-    request["kind"] = "replace-node";
-    request["reason"] = "replace " + replacement.node;
-    if (const auto earlier = unfinished_operation(request, choice); may_resume(earlier, request)) {
+    const auto body = [&] { return contract::request_body(request, replacement.reason); };
+    if (const auto earlier = unfinished_operation(body(), choice);
+        !replacement.is_preview && may_resume(earlier, request)) {
         terminal.result()["node"] = replacement.node;
         terminal.result()["data_loss"] = has_accepted_loss(earlier["goal"]);
     } else {
-        const auto plan = plan_staged(request, choice);
+        const auto plan = plan_staged(body(), choice);
         if (!plan) {
             return plan.error().code == kCoordinatorOutdated
                        ? std::nullopt
@@ -147,19 +157,24 @@ std::optional<int> replace_through_coordinator(const NodeReplacement& replacemen
         if (is_stopped_on_a_host(replacement, *plan)) {
             return std::nullopt;
         }
-        const auto& details = (*plan)["details"];
-        if (const int code =
-                review_replacement(replacement, server->cluster, details, check_staged_plan(*plan));
-            code != kExitDone) {
+        const auto details = contract::details_of<contract::ReplaceNode>(*plan);
+        if (!details) {
+            return report_error(terminal, details.error());
+        }
+        if (const int code = review_replacement(replacement, server->cluster, *details,
+                                                check_staged_plan(*plan));
+            code != kExitDone || replacement.is_preview) {
             return code;
         }
         // The operation must not accept more than the operator has seen.
-        request["accept_loss"] = details["data_loss"].asBool();
-        request["loss_id"] = details["loss_id"].asString();
+        request.accept_loss = details->data_loss.value_or(false);
+        request.loss_id = details->loss_id.value_or("");
     }
-    const int code = run_staged(request, choice, {.timeout = replacement.timeout}, terminal);
+    const int code =
+        run_operation({.request = body(), .waiting = replacement.waiting()}, choice, terminal);
     const auto operation = terminal.result().get("operation", Json::Value());
-    if (!operation.isNull() && operation["goal"]["step"] != coordinator::kReplaceVote) {
+    if (replacement.waits && !operation.isNull() &&
+        operation["goal"]["step"] != coordinator::kReplaceVote) {
         record_replaced_broker(replacement, code == kExitDone);
     }
     return replacement_exit_code(code, terminal.failure().code);
@@ -207,6 +222,9 @@ Result<void> run_replacement_stages(const NodeReplacement& replacement,
 // Returns the exit code, or an error that has not been reported yet.
 Result<int> replace_directly(const NodeReplacement& replacement) {
     auto& terminal = replacement.terminal;
+    if (!replacement.is_preview) {
+        TRY_VOID(check_waits(replacement.waiting(), "no coordinator can run this replacement"));
+    }
     TRY(const auto cluster, direct_cluster(replacement.choice));
     const auto platform =
         runs_elsewhere(cluster.folder)
@@ -215,11 +233,11 @@ Result<int> replace_directly(const NodeReplacement& replacement) {
             : coordinator::make_local_nodes(cluster.folder);
     const coordinator::ClusterView nothing_seen;
     TRY(const auto context, make_action_context(cluster, *platform, nothing_seen));
-    TRY(const auto plan, prepare_replace(context, replacement.request));
+    TRY(const auto plan, prepare(context, replacement.request));
     const auto checked =
         plan.refusal ? Result<void>(std::unexpected(*plan.refusal)) : Result<void>();
     if (const int code = review_replacement(replacement, cluster.name, plan.details, checked);
-        code != kExitDone) {
+        code != kExitDone || replacement.is_preview) {
         return code;
     }
     if (plan.goal.step != coordinator::kReplaceVote) {
@@ -237,7 +255,18 @@ Result<int> replace_directly(const NodeReplacement& replacement) {
     vote["kind"] = "add-votes";
     vote["nodes"].append(replacement.node);
     vote["progress_deadline_seconds"] = 300;
-    return run_operation(vote, replacement.choice, {.timeout = replacement.timeout}, terminal);
+    const auto waiting = replacement.waiting();
+    // A coordinator that has just started gets a minute to learn the cluster's state.
+    const auto begin = [&](const Coordinator& server) {
+        Result<Json::Value> operation;
+        repeat_until(std::chrono::minutes{1}, [&] {
+            operation = begin_operation(server, vote, terminal);
+            return operation || waiting.deadline.has_expired() ||
+                   (operation.error().code != kNotKnown && !was_not_asked(operation.error()));
+        });
+        return operation;
+    };
+    return run_operation({.waiting = waiting, .begin = begin}, replacement.choice, terminal);
 }
 
 int run_node_replace(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
@@ -245,18 +274,18 @@ int run_node_replace(const Reader& read, const ClusterChoice& choice, Terminal& 
         const auto checked = check_lost_host(read_lost_host(read), choice, terminal);
         return checked ? kExitDone : report_error(terminal, checked.error());
     }
-    if (read.flag("dry-run")) {
-        return report_error(terminal, {ErrorKind::invalid, "--dry-run needs --lost-host", {}});
-    }
-    NodeReplacement replacement{.node = read.argument(),
-                                .request = {},
-                                .yes = read.flag("yes"),
-                                .timeout = read.duration("timeout"),
-                                .choice = choice,
-                                .terminal = terminal};
-    replacement.request["node"] = replacement.node;
-    replacement.request["accept_loss"] = read.flag("accept-loss");
-    replacement.request["also_lost"] = text_array(read.texts("also-lost"));
+    NodeReplacement replacement{
+        .node = read.argument(),
+        .request = {.node = read.argument(),
+                    .accept_loss = read.flag("accept-loss"),
+                    .also_lost = read.texts("also-lost")},
+        .yes = read.flag("yes"),
+        .is_preview = read.flag("dry-run"),
+        .reason = read.text("reason").value_or("replace " + read.argument()),
+        .waits = !read.flag("no-wait"),
+        .timeout = read.duration("timeout"),
+        .choice = choice,
+        .terminal = terminal};
     if (const auto code = replace_through_coordinator(replacement)) {
         return *code;
     }
@@ -301,13 +330,13 @@ CommandSpec node_replace_spec() {
                     {.name = "lost-host",
                      .value = value(ValueKind::text, "HOST"),
                      .help = "The Kubernetes node that is gone with the local volumes"},
-                    {.name = "dry-run",
-                     .value = flag(),
-                     .help = "With --lost-host, only show what would be deleted"},
-                    {.name = "yes", .value = flag(), .help = "Skip the confirmation prompt"},
-                    wait_by_default(),
-                    timeout("10m", "How long to wait for the broker to become ready"),
                     result_output()},
+        .operation =
+            OperationSpec{.waits = Waits::by_default,
+                          .plans = true,
+                          .timeout = "10m",
+                          .timeout_help = "How long to wait for the broker to become ready"},
+        .confirms = kDoNotAsk,
         .examples = {{"ballast node replace kafka-2",
                       "Rebuild a broker if no records would be lost"},
                      {"ballast node replace kafka-2 --accept-loss",

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "common/agent_api/at_once.hpp"
+#include "common/agent_api/old_versions.hpp"
 #include "common/agent_api/stop_purpose.hpp"
 #include "common/base/display_width.hpp"
 #include "common/base/units.hpp"
@@ -77,8 +78,7 @@ Failure to_failure(const Errand& errand, const Error& error) {
 
 // A restart that the agent itself suggests gets the disk reserve.
 bool suggests_restart(const NodeReport& report) {
-    return report.next_start && report.next_start->code == "DISK_FULL" &&
-           report.next_start->next_step.contains("ballast node restart");
+    return report.next_start && agent_api::advises_restart(*report.next_start);
 }
 
 class Orders {

@@ -2,13 +2,15 @@
 #include <json/value.h>
 
 #include "common/base/display_width.hpp"
+#include "common/base/json.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/operations/operation_exit_codes.hpp"
-#include "coordinator/cli/operations/operation_show.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
+#include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/operations/staged_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/contract/codec.hpp"
 #include "coordinator/reconcile/replica_stages.hpp"
 
 namespace ballast::cli {
@@ -17,26 +19,26 @@ namespace {
 int run_replace_replica(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const bool is_preview = read.flag("dry-run");
     start_operation_result(is_preview, terminal);
-    Json::Value request;
-    request["kind"] = "replace-replica";
-    request["node"] = read.all_arguments().front();
-    request["partition"] = read.all_arguments().back();
-    request["allow_unavailable"] = read.flag("allow-unavailable");
-    request["reason"] = read.text("reason").value_or("");
+    const auto request = contract::request_body(
+        contract::ReplaceReplica{.node = read.all_arguments().front(),
+                                 .partition = read.all_arguments().back(),
+                                 .allow_unavailable = read.flag("allow-unavailable")},
+        read.text("reason").value_or(""));
     const auto plan = plan_or_continue(request, choice, is_preview);
-    if (!plan) {
-        return report_error(terminal, plan.error());
+    const auto details = contract::details_of<contract::ReplaceReplica>(plan);
+    if (!details) {
+        return report_error(terminal, details.error());
     }
     const auto checked = check_staged_plan(*plan);
-    const auto& copies = (*plan)["details"]["copies"];
-    terminal.result()["copies"] = copies;
+    terminal.result()["copies"] = text_array(details->copies);
     if (is_preview || !checked) {  // Otherwise the operation reports them.
-        for (const auto& copy : copies) {
-            terminal.write(printable(copy.asString()) + "\n");
+        for (const auto& copy : details->copies) {
+            terminal.write(printable(copy) + "\n");
         }
         return checked ? kExitDone : report_error(terminal, checked.error());
     }
-    const int code = run_staged(request, choice, read_deadline(read), terminal);
+    const int code =
+        run_operation({.request = request, .waiting = read_waiting(read)}, choice, terminal);
     const auto& failure = terminal.failure().code;
     return code == kExitNo &&
                    (failure == coordinator::kNoSoundCopy || failure == coordinator::kCopyNeeded)
@@ -64,15 +66,8 @@ std::vector<CommandSpec> replace_replica_rows() {
                        {.value = value(ValueKind::text, "PARTITION"),
                         .help = "The topic and the partition number, such as orders-3",
                         .required = true}},
-         .options = {{.name = "allow-unavailable",
-                      .value = flag(),
-                      .help =
-                          "Also restart a broker with partitions that can never spare a replica"},
-                     operation_reason(),
-                     dry_run(),
-                     wait_by_default(),
-                     wait_timeout(),
-                     result_output()},
+         .options = {result_output()},
+         .operation = OperationSpec{.waits = Waits::by_default, .plans = true, .restarts = true},
          .examples = {{"ballast node replace-replica kafka-1 orders-3 --dry-run",
                        "Show which copies are damaged"},
                       {"ballast node replace-replica kafka-1 orders-3",

@@ -12,6 +12,7 @@
 #include "coordinator/cli/frame/interrupt_wait.hpp"
 #include "coordinator/cli/operations/operation_pages.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
+#include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 
 namespace ballast::cli {
@@ -111,28 +112,37 @@ std::optional<int> have_done(const ClusterChoice& choice, const SeveralNodes& no
         print_problem(terminal, "interrupted while waiting for the coordinator");
         return kExitNo;
     }
-    const auto& coordinator = *awaited;
-    const auto operation = coordinator ? begin_operation(*coordinator, nodes.request, terminal)
-                                       : std::unexpected(coordinator.error());
-    if (!operation) {
+    bool runs_directly = false;
+    const auto fall_back = [&](const Error& error) {
         // The request is right: who calls it wrong is an older coordinator.
-        const auto& error = operation.error();
-        if (coordinator && error.code != "INVALID" && !was_not_asked(error)) {
+        runs_directly =
+            nodes.waiting.waits() && (!*awaited || error.code == "INVALID" || was_not_asked(error));
+        if (!runs_directly) {
             return report_not_begun(error, terminal);
         }
         print_warning(terminal,
                       "the coordinator cannot run this operation, so this command runs it "
                       "directly, and interrupting the command stops it: " +
                           error.message);
-        return std::nullopt;
-    }
-    LiveArea area(terminal);
-    std::set<std::string> told;
-    const auto end = watch_operation(
-        *coordinator, (*operation)["id"].asString(), terminal,
-        [&](const auto& now) { show(now, nodes, told, area, terminal); }, {.timeout = nodes.most});
-    area.clear();
-    return end ? report_end(*end, terminal) : end.error();
+        return kExitNo;
+    };
+    const auto follow = [&](const Coordinator& coordinator, const Json::Value& operation) {
+        LiveArea area(terminal);
+        std::set<std::string> told;
+        const auto end =
+            watch_operation(coordinator, operation["id"].asString(), terminal,
+                            [&](const auto& now) { show(now, nodes, told, area, terminal); },
+                            {.timeout = nodes.waiting.deadline.timeout});
+        area.clear();
+        return end ? report_end(*end, terminal) : end.error();
+    };
+    const int code = *awaited ? run_operation({.request = nodes.request,
+                                               .waiting = nodes.waiting,
+                                               .report_failure = fall_back,
+                                               .follow = follow},
+                                              choice, terminal)
+                              : fall_back(awaited->error());
+    return runs_directly ? std::nullopt : std::optional(code);
 }
 
 }  // namespace ballast::cli

@@ -11,13 +11,14 @@
 
 #include "common/base/clock.hpp"
 #include "coordinator/cli/client/cluster_choice.hpp"
+#include "coordinator/cli/frame/deadline.hpp"
 #include "coordinator/cli/output/terminal.hpp"
 
 namespace ballast::cli {
 
 struct SeveralNodes {
-    Json::Value request;                            // of POST /v1/operations
-    std::optional<std::chrono::milliseconds> most;  // how long to watch
+    Json::Value request;  // of POST /v1/operations
+    Waiting waiting;
     // The line for a node that had its turn.
     std::function<std::string(const std::string& node, SteadyTime::duration took)> line;
 };

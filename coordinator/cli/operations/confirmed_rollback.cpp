@@ -1,5 +1,6 @@
 #include "coordinator/cli/operations/confirmed_rollback.hpp"
 
+#include "common/agent_api/old_versions.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 
 namespace ballast::cli {
@@ -20,8 +21,7 @@ Result<Json::Value> start_rollback(const PostRollback& post, ConfirmFlags flags,
         if ((!may_lose && !less_secure) || body.isMember(member)) {
             return operation;
         }
-        // The end of the message is advice for clients of the HTTP API.
-        print_warning(terminal, refusal.message.substr(0, refusal.message.rfind("; set /accept_")));
+        print_warning(terminal, agent_api::without_api_advice(refusal.message));
         if (const auto confirmed = confirm_change(may_lose, less_secure, flags, terminal);
             !confirmed) {
             return fail(confirmed.error().kind, confirmed.error().message, refusal.code);

@@ -13,6 +13,7 @@
 #include "coordinator/cli/operations/operation_exit_codes.hpp"
 #include "coordinator/cli/operations/operation_pages.hpp"
 #include "coordinator/cli/operations/operation_show.hpp"
+#include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/reconcile/maintenance_stages.hpp"
@@ -88,27 +89,34 @@ Result<Json::Value> post_verb(const ChosenOperation& chosen, std::string_view ve
                             .body = to_json(body)});
 }
 
-int steer(std::string_view verb, std::string_view wanted_state, const Reader& read,
-          const ClusterChoice& choice, Terminal& terminal) {
-    const auto deadline = read_deadline(read);
-    const auto chosen = chosen_operation(read, choice);
-    const auto operation = chosen ? post_verb(*chosen, verb) : std::unexpected(chosen.error());
-    if (!operation) {
-        return report_error(terminal, operation.error());
-    }
-    if (verb == "pause" && (*operation)["state"] == "PAUSING" && operation->isMember("moves")) {
+Result<Json::Value> request_steering(std::string_view verb, const Reader& read,
+                                     const ClusterChoice& choice, Terminal& terminal) {
+    TRY(const auto chosen, chosen_operation(read, choice));
+    TRY(auto operation, post_verb(chosen, verb));
+    if (verb == "pause" && operation["state"] == "PAUSING" && operation.isMember("moves")) {
         terminal.write_error(
             "note: partitions that are already being copied finish first; to abort them and move "
             "the finished ones back, run `ballast operations cancel`\n");
     }
-    if ((*operation)["state"] == "CANCELLING" && (*operation)["kind"] == "maintenance") {
-        if (const auto staged = coordinator::read_staged(*operation)) {
+    if (operation["state"] == "CANCELLING" && operation["kind"] == "maintenance") {
+        if (const auto staged = coordinator::read_staged(operation)) {
             terminal.write_error(terminal.suggested(
                 fmt::format("note: {}\n", printable(cancel_consequence(*staged)))));
         }
     }
-    return follow_operation(chosen->coordinator, *operation, read_wait(read), read.output(),
-                            deadline, terminal, wanted_state);
+    return operation;
+}
+
+int steer(std::string_view verb, std::string_view wanted_state, const Reader& read,
+          const ClusterChoice& choice, Terminal& terminal) {
+    return run_operation(
+        {.waiting = read_waiting(read),
+         .format = read.output(),
+         .wanted_state = wanted_state,
+         .begin =
+             [&](const Coordinator&) { return request_steering(verb, read, choice, terminal); },
+         .report_failure = [&](const Error& error) { return report_error(terminal, error); }},
+        choice, terminal);
 }
 
 int run_operations_list(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
@@ -149,16 +157,26 @@ int run_operations_cancel(const Reader& read, const ClusterChoice& choice, Termi
 }
 
 int run_operations_rollback(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto deadline = read_deadline(read);
-    const auto chosen = chosen_operation(read, choice);
-    const auto post = [&](const Json::Value& body) { return post_verb(*chosen, "rollback", body); };
-    const auto operation = chosen ? start_rollback(post, read_confirm_flags(read), terminal)
-                                  : std::unexpected(chosen.error());
-    if (!operation) {
-        return report_error(terminal, operation.error());
-    }
-    return follow_operation(chosen->coordinator, *operation, read_wait(read), read.output(),
-                            deadline, terminal);
+    const auto begin = [&](const Coordinator&) -> Result<Json::Value> {
+        TRY(const auto chosen, chosen_operation(read, choice));
+        const auto post = [&](Json::Value body) {
+            // An older coordinator refuses these members.
+            if (const auto reason = read.text("reason")) {
+                body["reason"] = *reason;
+            }
+            if (read.flag("allow-unavailable")) {
+                body["allow_unavailable"] = true;
+            }
+            return post_verb(chosen, "rollback", body);
+        };
+        return start_rollback(post, read_confirm_flags(read), terminal);
+    };
+    return run_operation(
+        {.waiting = read_waiting(read),
+         .format = read.output(),
+         .begin = begin,
+         .report_failure = [&](const Error& error) { return report_error(terminal, error); }},
+        choice, terminal);
 }
 
 ArgumentSpec one_operation() {
@@ -196,7 +214,7 @@ CommandSpec about_one(std::string_view path, Handler run, std::string_view summa
 // A command that changes the course of an operation. The texts are the meanings of exit codes.
 CommandSpec steering(CommandSpec command, std::string_view success, std::string_view failure,
                      std::string_view refusal) {
-    command.options.insert(command.options.begin(), {wait_for_end(), wait_timeout()});
+    command.operation = OperationSpec{.starts = false};
     command.exit_codes = {
         {0, success}, {1, failure}, {3, kNoCoordinator}, {4, refusal}, {5, kOperationTimedOut}};
     return command;
@@ -209,9 +227,8 @@ CommandSpec watch_spec() {
                   "or cancelled. Ctrl-C stops watching, but does not stop the operation. "
                   "With -o json, each change is printed as one line.",
                   {"ballast operations watch", "Follow the current operation"});
-    auto limit = wait_timeout();
-    limit.help = "Stop watching after this time (default: no limit)";
-    watch.options.insert(watch.options.begin(), limit);
+    watch.options.insert(watch.options.begin(),
+                         timeout("", "Stop watching after this time (default: no limit)"));
     watch.exit_codes = {{0, "the operation is done"},
                         {1,
                          "the operation was paused, halted or cancelled, there is no such "
@@ -236,6 +253,7 @@ CommandSpec rollback_spec() {
         "there is no such operation; with --wait, the rollback was paused, halted or cancelled",
         "refused: the operation is still in progress or did not change the configuration, the "
         "configuration has changed since, or the rollback is not safe now or was not confirmed");
+    command.operation = OperationSpec{.restarts = true};
     return with_confirm_options(std::move(command));
 }
 

@@ -9,7 +9,6 @@
 #include "common/base/clock.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
-#include "coordinator/cli/frame/interrupt_wait.hpp"
 #include "coordinator/cli/operations/operation_pages.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/output/answer.hpp"
@@ -129,34 +128,6 @@ int show_operation(const Coordinator& coordinator, const std::string& id, Output
                    Told told, const Deadline& deadline, Terminal& terminal,
                    std::string_view wanted_state, const IsEnough& is_enough) {
     return Watch(coordinator, id, format, told, terminal).run(deadline, wanted_state, is_enough);
-}
-
-int follow_operation(const Coordinator& coordinator, const Json::Value& operation, bool wait,
-                     OutputFormat format, const Deadline& deadline, Terminal& terminal,
-                     std::string_view wanted_state) {
-    if (wait) {
-        return show_operation(coordinator, operation["id"].asString(), format, Told::end, deadline,
-                              terminal, wanted_state);
-    }
-    print(operation, format, operation_line, terminal);
-    return kExitDone;
-}
-
-int run_operation(const Json::Value& request, const ClusterChoice& choice, const Deadline& deadline,
-                  Terminal& terminal) {
-    const auto coordinator = coordinator_of(choice);
-    if (!coordinator) {
-        return report_not_begun(coordinator.error(), terminal);
-    }
-    Result<Json::Value> operation;
-    repeat_until(std::chrono::minutes{1}, [&] {
-        operation = begin_operation(*coordinator, request, terminal);
-        return operation || deadline.has_expired() ||
-               (operation.error().code != kNotKnown && !was_not_asked(operation.error()));
-    });
-    return operation ? show_operation(*coordinator, (*operation)["id"].asString(),
-                                      OutputFormat::text, Told::end, deadline, terminal)
-                     : report_not_begun(operation.error(), terminal);
 }
 
 }  // namespace ballast::cli

@@ -22,14 +22,4 @@ int show_operation(const Coordinator& coordinator, const std::string& id, Output
                    Told told, const Deadline& deadline, Terminal& terminal,
                    std::string_view wanted_state = "DONE", const IsEnough& is_enough = {});
 
-// Waits for an operation that was just started or steered, or only prints its state. The exit code.
-int follow_operation(const Coordinator& coordinator, const Json::Value& operation, bool wait,
-                     OutputFormat format, const Deadline& deadline, Terminal& terminal,
-                     std::string_view wanted_state = "DONE");
-
-// Begins it, and shows it to its end. A coordinator that has just started is given a minute to
-// learn the facts. The exit code.
-int run_operation(const Json::Value& request, const ClusterChoice& choice, const Deadline& deadline,
-                  Terminal& terminal);
-
 }  // namespace ballast::cli

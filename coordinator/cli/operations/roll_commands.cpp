@@ -1,5 +1,4 @@
 // roll and plan roll.
-#include "coordinator/cli/operations/roll_commands.hpp"
 #include "coordinator/cli/frame/command.hpp"
 
 #include <algorithm>
@@ -10,8 +9,8 @@
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/operations/operation_exit_codes.hpp"
-#include "coordinator/cli/operations/operation_show.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
+#include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/status/pages.hpp"
@@ -22,24 +21,36 @@ namespace ballast::cli {
 namespace {
 
 constexpr std::int64_t kMaxSpare = 30;
+constexpr std::string_view kRollUnavailableHelp =
+    "Also restart brokers with partitions that can never spare a replica (replication "
+    "factor 1, or not above min.insync.replicas); the plan lists the partitions that "
+    "become unavailable";
 constexpr const char* kAmbiguousCommand = "RESTART_COMMAND_AMBIGUOUS";
 
-Json::Value operation_request(const RollOptions& options) {
-    auto request = plan_request(options.plan);
-    request["reason"] = options.reason;
-    request["progress_deadline_seconds"] = static_cast<Json::Int64>(
-        std::chrono::ceil<std::chrono::seconds>(options.progress_deadline).count());
-    request["supersede"] = options.supersede;
-    return request;
-}
+struct PlanRollOptions {
+    std::string role;                 // kafka, zookeeper or all
+    std::vector<std::string> nodes;   // empty: all of the role
+    std::optional<int> max_parallel;  // empty: as many as is safe
+    int spare = 0;
+    bool allow_unavailable = false;
+    OutputFormat output = OutputFormat::text;
+    bool replaces_restart_command = false;  // The stored one is then no reason to refuse.
+};
 
-int begin(const RollOptions& options, const Coordinator& coordinator, Terminal& terminal) {
-    const auto operation = begin_operation(coordinator, operation_request(options), terminal);
-    if (!operation) {
-        return report_not_begun(operation.error(), terminal);
+// The body of POST /v1/plan, which is also the greater part of that of POST /v1/operations.
+Json::Value plan_request(const PlanRollOptions& options) {
+    Json::Value request;
+    request["kind"] = "roll";
+    request["role"] = options.role;
+    request["nodes"] = Json::arrayValue;
+    for (const auto& node : options.nodes) {
+        request["nodes"].append(node);
     }
-    return follow_operation(coordinator, *operation, options.wait, options.plan.output,
-                            options.deadline, terminal);
+    request["max_parallel"] =
+        options.max_parallel ? Json::Value(*options.max_parallel) : Json::Value("auto");
+    request["spare"] = options.spare;
+    request["allow_unavailable"] = options.allow_unavailable;
+    return request;
 }
 
 int run_plan_roll(const PlanRollOptions& options, const ClusterChoice& choice, Terminal& terminal) {
@@ -123,14 +134,19 @@ int run_roll_command(const Reader& read, const ClusterChoice& choice, Terminal& 
     auto plan = read_plan(read);
     plan.replaces_restart_command =
         read.flag("restart-command") && find_cluster(choice.name, choice.dir);
-    return run_roll({.plan = std::move(plan),
-                     .reason = read.text("reason").value_or(""),
-                     .progress_deadline = read.duration("progress-deadline"),
-                     .supersede = read.flag("supersede"),
-                     .dry_run = read.flag("dry-run"),
-                     .wait = read_wait(read),
-                     .deadline = read_deadline(read)},
-                    choice, terminal);
+    if (read.flag("dry-run")) {
+        return run_plan_roll(plan, choice, terminal);
+    }
+    if (const auto nodes = find_nodes_of(choice, plan.nodes, plan.role); !nodes) {
+        return report_error(terminal, nodes.error());
+    }
+    auto request = plan_request(plan);
+    request["reason"] = read.text("reason").value_or("");
+    request["progress_deadline_seconds"] = static_cast<Json::Int64>(
+        std::chrono::ceil<std::chrono::seconds>(read.duration("progress-deadline")).count());
+    request["supersede"] = read.flag("supersede");
+    return run_operation({.request = request, .waiting = read_waiting(read), .format = plan.output},
+                         choice, terminal);
 }
 
 std::vector<OptionSpec> with_roll_options(std::vector<OptionSpec> more) {
@@ -150,12 +166,7 @@ std::vector<OptionSpec> with_roll_options(std::vector<OptionSpec> more) {
         {.name = "spare",
          .value = integer("K", 0, kMaxSpare),
          .help = "Require every partition to tolerate K more broker failures during the restart "
-                 "(default: 0)"},
-        {.name = "allow-unavailable",
-         .value = flag(),
-         .help = "Also restart brokers with partitions that can never spare a replica (replication "
-                 "factor 1, or not above min.insync.replicas); the plan lists the partitions that "
-                 "become unavailable"}};
+                 "(default: 0)"}};
     std::ranges::move(more, std::back_inserter(options));
     return options;
 }
@@ -170,7 +181,8 @@ CommandSpec plan_roll_spec() {
                 "last. ZooKeeper servers restart one at a time, the leader last, and never "
                 "together with brokers. Nodes that cannot be restarted safely are listed with the "
                 "affected partitions.",
-            .options = with_roll_options({output({"text", "json", "yaml"})}),
+            .options = with_roll_options(
+                {allow_unavailable(kRollUnavailableHelp), output({"text", "json", "yaml"})}),
             .examples = {{"ballast plan roll", "Plan a restart of all nodes"},
                          {"ballast plan roll --role kafka --max-parallel 1",
                           "Plan a restart of the brokers, one at a time"},
@@ -196,8 +208,7 @@ CommandSpec roll_spec() {
             "unsafe later, the operation waits. If a node does not recover, the operation halts "
             "and restarts no other node.",
         .options = with_roll_options(
-            {operation_reason(),
-             restart_command(),
+            {restart_command(),
              {.name = "progress-deadline",
               .value = duration("DURATION", 30, 86'400),
               .fallback = "15m",
@@ -206,12 +217,10 @@ CommandSpec roll_spec() {
               .value = flag(),
               .help =
                   "Replace an operation that is paused, or is waiting with no restart in progress"},
-             {.name = "dry-run",
-              .value = flag(),
-              .help = "Only show the plan, like `ballast plan roll`"},
-             wait_for_end(),
-             wait_timeout(),
              output({"text", "json", "yaml"})}),
+        .operation =
+            OperationSpec{
+                .plans = true, .restarts = true, .unavailable_help = kRollUnavailableHelp},
         .examples = {{"ballast roll --wait", "Restart all nodes and follow the progress"},
                      {"ballast roll --role kafka --max-parallel 1 --reason 'new kernel'",
                       "Restart the brokers one at a time"},
@@ -227,31 +236,6 @@ CommandSpec roll_spec() {
 }
 
 }  // namespace
-
-Json::Value plan_request(const PlanRollOptions& options) {
-    Json::Value request;
-    request["kind"] = "roll";
-    request["role"] = options.role;
-    request["nodes"] = Json::arrayValue;
-    for (const auto& node : options.nodes) {
-        request["nodes"].append(node);
-    }
-    request["max_parallel"] =
-        options.max_parallel ? Json::Value(*options.max_parallel) : Json::Value("auto");
-    request["spare"] = options.spare;
-    request["allow_unavailable"] = options.allow_unavailable;
-    return request;
-}
-
-int run_roll(const RollOptions& options, const ClusterChoice& choice, Terminal& terminal) {
-    if (options.dry_run) {
-        return run_plan_roll(options.plan, choice, terminal);
-    }
-    const auto nodes = find_nodes_of(choice, options.plan.nodes, options.plan.role);
-    const auto coordinator = nodes ? coordinator_of(choice) : std::unexpected(nodes.error());
-    return coordinator ? begin(options, *coordinator, terminal)
-                       : report_error(terminal, coordinator.error());
-}
 
 std::vector<CommandSpec> roll_rows() {
     return {plan_roll_spec(), roll_spec()};

@@ -2,13 +2,11 @@
 
 #include <fmt/format.h>
 
+#include "common/agent_api/old_versions.hpp"
 #include "common/base/json.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/interrupt_wait.hpp"
-#include "coordinator/cli/operations/operation_show.hpp"
-#include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/output/errors.hpp"
-#include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/operations/kinds.hpp"
 #include "coordinator/platform/local/coordinator_process.hpp"
 #include "coordinator/platform/local/program_folder.hpp"
@@ -26,21 +24,6 @@ Result<void> replace_outdated_coordinator(const ClusterChoice& choice) {
     TRY(const auto folder, find_cluster(choice.name, choice.dir));
     return runs_elsewhere(folder) ? std::unexpected(outdated_coordinator())
                                   : restart_local_coordinator(folder);
-}
-
-Result<Json::Value> resume_or_begin(const Json::Value& request, const ClusterChoice& choice,
-                                    const Coordinator& coordinator, Terminal& terminal) {
-    auto earlier = unfinished_operation(request, choice);
-    if (earlier.isNull()) {
-        return begin_operation(coordinator, request, terminal);
-    }
-    const auto id = earlier["id"].asString();
-    terminal.write(fmt::format("continuing {}, which has the same goal\n", id));
-    return is_moving(earlier)
-               ? Result<Json::Value>(std::move(earlier))
-               : ask_coordinator(coordinator, {.method = "POST",
-                                               .target = "/v1/operations/" + id + "/resume",
-                                               .body = "{}"});
 }
 
 }  // namespace
@@ -70,8 +53,8 @@ Result<Json::Value> plan_staged(const Json::Value& request, const ClusterChoice&
                                kPlans);
     };
     auto plan = ask_once();
-    const bool is_outdated = !plan && (lacks_route(plan.error(), kStagedPlanPath) ||
-                                       plan.error().message.starts_with("/kind: "));
+    const bool is_outdated = !plan && (agent_api::lacks_route(plan.error(), kStagedPlanPath) ||
+                                       agent_api::lacks_operation_kind(plan.error()));
     if (is_outdated) {
         TRY_VOID(replace_outdated_coordinator(choice));
     }
@@ -135,25 +118,6 @@ Result<Json::Value> plan_or_continue(const Json::Value& request, const ClusterCh
         plan["blocked_by"] = Json::Value();
     }
     return plan;
-}
-
-int run_staged(const Json::Value& request, const ClusterChoice& choice, const Deadline& deadline,
-               Terminal& terminal, std::string_view until_stage) {
-    const auto coordinator = coordinator_of(choice);
-    const auto operation = coordinator ? resume_or_begin(request, choice, *coordinator, terminal)
-                                       : std::unexpected(coordinator.error());
-    if (!operation) {
-        return report_not_begun(operation.error(), terminal);
-    }
-    const auto has_reached_stage = [&](const Json::Value& latest) {
-        const auto& stages = latest["stages"];
-        return std::any_of(stages.begin(), stages.end(), [&](const Json::Value& stage) {
-            return stage["name"].asString() == until_stage && stage["operation"] != "";
-        });
-    };
-    const int code = show_operation(*coordinator, (*operation)["id"].asString(), OutputFormat::text,
-                                    Told::end, deadline, terminal, "DONE", has_reached_stage);
-    return code == kExitNo && terminal.failure().code == "NOT_SAFE" ? kExitRefused : code;
 }
 
 }  // namespace ballast::cli

@@ -1,14 +1,10 @@
-// Plans, starts and follows an operation that has stages.
+// Plans an operation that has stages.
 #pragma once
 
 #include <json/value.h>
 
-#include <string_view>
-
 #include "common/base/result.hpp"
 #include "coordinator/cli/client/cluster_choice.hpp"
-#include "coordinator/cli/frame/deadline.hpp"
-#include "coordinator/cli/output/terminal.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 
 namespace ballast::cli {
@@ -32,11 +28,5 @@ Json::Value unfinished_operation(const Json::Value& request, const ClusterChoice
 // refusal. No operation blocks a dry run.
 Result<Json::Value> plan_or_continue(const Json::Value& request, const ClusterChoice& choice,
                                      bool dry_run);
-
-// Starts the operation, or resumes that unfinished one, and shows it until it ends. With
-// `until_stage` it returns as soon as that stage has started its child operation. The operation is
-// terminal.result()["operation"] afterwards. Returns the exit code.
-int run_staged(const Json::Value& request, const ClusterChoice& choice, const Deadline& deadline,
-               Terminal& terminal, std::string_view until_stage = {});
 
 }  // namespace ballast::cli

@@ -171,7 +171,7 @@ std::string Terminal::paint_error(Colour colour, std::string_view text) const {
 }
 
 bool Terminal::confirm(std::string_view question, std::string_view wanted) {
-    if (!traits_.input_is_tty || !traits_.error_is_tty) {
+    if (!can_ask()) {
         return false;
     }
     write_error(std::string(question) + "\nType " + paint_error(Colour::bold, wanted) +

@@ -84,6 +84,7 @@ class Terminal {
     // Asks on standard error and takes `wanted`, typed exactly, as the only yes ("demo", "yes").
     // False at once when no person is there to answer; the caller says which flag to give.
     bool confirm(std::string_view question, std::string_view wanted);
+    bool can_ask() const { return traits_.input_is_tty && traits_.error_is_tty; }
 
     // The format that `-o` asked for; print_structured_result() prints in it at the end.
     void set_format(OutputFormat format) { format_ = format; }

@@ -7,12 +7,13 @@
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/operations/operation_exit_codes.hpp"
-#include "coordinator/cli/operations/operation_show.hpp"
+#include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/operations/staged_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/scaling/balance_requests.hpp"
 #include "coordinator/cli/scaling/reassignment_file.hpp"
+#include "coordinator/contract/codec.hpp"
 #include "coordinator/reconcile/log_dir_stages.hpp"
 
 namespace ballast::cli {
@@ -32,10 +33,9 @@ struct RebalanceOptions {
     std::string throttle;
     std::string reason;
     bool dry_run = false;
-    bool wait = false;
     OutputFormat output = OutputFormat::text;
     bool yes = false;  // do not ask before a replication factor is lowered
-    Deadline deadline = {};
+    Waiting waiting = {};
 };
 
 Result<Json::Value> request_of(const RebalanceOptions& options) {
@@ -76,18 +76,21 @@ Result<Json::Value> request_of(const RebalanceOptions& options) {
 
 int empty_directory(const RebalanceOptions& options, const ClusterChoice& choice,
                     Terminal& terminal) {
-    Json::Value request;
-    request["kind"] = "empty-log-dir";
-    request["log_dir"] = options.empty;
-    request["exclude"] = text_array(options.exclude);
-    request["throttle"] = parse_throttle(options.throttle).value_or("auto");
-    request["reason"] = fmt::format(
-        "{} --empty {}", options.reason.empty() ? "ballast rebalance" : options.reason + ":",
-        options.empty);
+    const auto request = contract::request_body(
+        contract::EmptyLogDir{.log_dir = options.empty,
+                              .exclude = options.exclude,
+                              .throttle = parse_throttle(options.throttle).value_or("auto")},
+        fmt::format("{} --empty {}",
+                    options.reason.empty() ? "ballast rebalance" : options.reason + ":",
+                    options.empty));
     if (const auto plan = plan_staged(request, choice); !plan) {
         return report_error(terminal, plan.error());
     }
-    const int code = run_staged(request, choice, options.deadline, terminal);
+    const auto waiting = options.waiting.by_default();
+    const int code = run_operation({.request = request, .waiting = waiting}, choice, terminal);
+    if (!waiting.waits()) {
+        return code;
+    }
     // The result is the last round of moves, or null if nothing had to move.
     const auto whole = std::exchange(terminal.result()["operation"], Json::Value());
     if (const auto moves = whole["stages"][0]["operation"].asString(); !moves.empty()) {
@@ -134,10 +137,9 @@ int run_rebalance(const Reader& read, const ClusterChoice& choice, Terminal& ter
         .throttle = read.text("throttle").value_or("auto"),
         .reason = read.text("reason").value_or(""),
         .dry_run = read.flag("dry-run") || read.path().starts_with("plan"),
-        .wait = read_wait(read),
         .output = read.output(),
         .yes = read.path() == "rebalance" && read.flag("yes"),
-        .deadline = read_deadline(read)};
+        .waiting = read_waiting(read)};
     auto request = request_of(options);
     if (!request) {
         return report_error(terminal, request.error());
@@ -161,10 +163,12 @@ int run_rebalance(const Reader& read, const ClusterChoice& choice, Terminal& ter
     }
     (*request)["throttle"] = options.throttle;
     (*request)["reason"] = options.reason;
-    const int code = options.empty.empty()
-                         ? begin_rebalance(*std::move(request), options.wait || options.disks,
-                                           options.deadline, choice, terminal)
-                         : empty_directory(options, choice, terminal);
+    const int code =
+        options.empty.empty()
+            ? begin_rebalance(*std::move(request),
+                              options.disks ? options.waiting.by_default() : options.waiting,
+                              choice, terminal)
+            : empty_directory(options, choice, terminal);
     flatten_operation_result(terminal);
     return code;
 }
@@ -214,24 +218,17 @@ CommandSpec rebalance_spec() {
         .options = with_choice(
             {{.name = "disks",
               .value = flag(),
-              .help = "Only balance the log directories (JBOD) within each broker; implies --wait"},
+              .help =
+                  "Only balance the log directories (JBOD) within each broker; waits by default"},
              {.name = "empty",
               .value = value(ValueKind::text, "DIR"),
               .help =
                   "Like --disks, but also move all replicas out of this log directory so that its "
                   "disk can be removed; exits with 4 if the KRaft metadata log stays there"},
              throttle_option(),
-             operation_reason(),
-             {.letter = 'y',
-              .name = "yes",
-              .value = flag(),
-              .help = "Do not ask before lowering a replication factor"},
-             {.name = "dry-run",
-              .value = flag(),
-              .help = "Only show the plan, like `ballast plan rebalance`"},
-             wait_for_end(),
-             wait_timeout(),
              output({"text", "json", "yaml"})}),
+        .operation = OperationSpec{.plans = true},
+        .confirms = "Do not ask before lowering a replication factor",
         .examples = {{"ballast rebalance --dry-run", "Show what would move"},
                      {"ballast rebalance --throttle 50MB/s --wait",
                       "Rebalance at a fixed rate and follow the progress"},

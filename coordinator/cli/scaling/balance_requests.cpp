@@ -1,4 +1,5 @@
 #include "coordinator/cli/scaling/balance_requests.hpp"
+#include "coordinator/cli/operations/run_operation.hpp"
 
 #include <fmt/format.h>
 
@@ -13,7 +14,6 @@
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command_specs.hpp"
 #include "coordinator/cli/frame/interrupt_wait.hpp"
-#include "coordinator/cli/operations/operation_show.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
@@ -195,26 +195,24 @@ int plan_rebalance(const Json::Value& request, OutputFormat output, const Cluste
     return kExitRefused;
 }
 
-int begin_rebalance(Json::Value request, bool wait, const Deadline& deadline,
-                    const ClusterChoice& choice, Terminal& terminal) {
+int begin_rebalance(Json::Value request, const Waiting& waiting, const ClusterChoice& choice,
+                    Terminal& terminal) {
     request["kind"] = "rebalance";
     const auto throttle = parse_throttle(request["throttle"].asString());
     if (!throttle) {
         return report_error(terminal, throttle.error());
     }
     request["throttle"] = *throttle;
-    const auto coordinator = coordinator_of(choice);
-    const auto operation = coordinator ? begin_operation(*coordinator, request, terminal)
-                                       : std::unexpected(coordinator.error());
-    if (!operation && operation.error().code == "NOTHING_TO_DO") {
-        terminal.write(request["leave"].empty() ? operation.error().message + "\n"
+    const auto explain = [&](const Error& error) {
+        if (error.code != "NOTHING_TO_DO") {
+            return report_no_rebalance(error, choice, terminal);
+        }
+        terminal.write(request["leave"].empty() ? error.message + "\n"
                                                 : "no replica has to move\n");
         return kExitDone;
-    }
-    if (!operation) {
-        return report_no_rebalance(operation.error(), choice, terminal);
-    }
-    return follow_operation(*coordinator, *operation, wait, OutputFormat::text, deadline, terminal);
+    };
+    return run_operation({.request = request, .waiting = waiting, .report_failure = explain},
+                         choice, terminal);
 }
 
 void flatten_operation_result(Terminal& terminal) {

@@ -32,8 +32,8 @@ Result<Json::Value> ask_for_plan(const Json::Value& request, const ClusterChoice
 int plan_rebalance(const Json::Value& request, OutputFormat output, const ClusterChoice& choice,
                    Terminal& terminal);
 // `throttle` is as people write it.
-int begin_rebalance(Json::Value request, bool wait, const Deadline& deadline,
-                    const ClusterChoice& choice, Terminal& terminal);
+int begin_rebalance(Json::Value request, const Waiting& waiting, const ClusterChoice& choice,
+                    Terminal& terminal);
 // `scale` and `rebalance` have the members of their last operation at the top of their result.
 void flatten_operation_result(Terminal& terminal);
 

@@ -25,21 +25,22 @@ Placement read_placement(const Reader& read) {
             .on = read.texts("on")};
 }
 
-Result<void> put_placement(const Placement& placement, Json::Value& request) {
+Result<std::optional<contract::NodeHosts>> chosen_hosts(const Placement& placement) {
     // A scale-in reads this file only after it has drained the brokers.
     if (std::error_code ignored;
         !placement.hosts.empty() && !std::filesystem::exists(placement.hosts, ignored)) {
         return fail(ErrorKind::not_found, "--hosts: there is no file " + placement.hosts.string());
     }
+    contract::NodeHosts hosts;
     for (const auto& pair : placement.on) {
         const auto at = pair.find('=');
         if (at == 0 || at == std::string::npos || at + 1 == pair.size()) {
             return fail(ErrorKind::invalid,
                         fmt::format("--on {}: must be NODE=HOST, such as kafka-3=host-d", pair));
         }
-        request["hosts"][pair.substr(0, at)] = pair.substr(at + 1);
+        hosts[pair.substr(0, at)] = pair.substr(at + 1);
     }
-    return {};
+    return hosts.empty() ? std::nullopt : std::optional(hosts);
 }
 
 bool needs_bundles(const Json::Value& plan) {

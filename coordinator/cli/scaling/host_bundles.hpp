@@ -9,6 +9,7 @@
 #include "coordinator/cli/frame/argument_reader.hpp"
 #include "coordinator/cli/frame/command_table.hpp"
 #include "coordinator/cli/output/terminal.hpp"
+#include "coordinator/contract/requests.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 
 namespace ballast::cli {
@@ -22,12 +23,15 @@ struct Placement {
 OptionSpec on_host_option();
 Placement read_placement(const Reader& read);
 
-// Adds `on` to a request. Errors: invalid, not_found (the hosts file).
-Result<void> put_placement(const Placement& placement, Json::Value& request);
+// Returns `on` for a request. Errors: invalid, not_found (the hosts file).
+Result<std::optional<contract::NodeHosts>> chosen_hosts(const Placement& placement);
 
 // Errors: refused, if the plan's cluster would ignore an option of the placement.
 Result<void> check_placement(const Placement& placement, const Json::Value& plan);
 bool needs_bundles(const Json::Value& plan);
+// Such a plan refuses --no-wait.
+inline constexpr const char* kWritesBundles =
+    "this command writes the host bundles as the operation proceeds";
 
 // Writes and lists the bundles for the members of a plan's goal, or for the present members if
 // the goal is null. Errors: as prepare_machines().

@@ -10,10 +10,12 @@
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
+#include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/operations/staged_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/scaling/host_bundles.hpp"
+#include "coordinator/contract/codec.hpp"
 #include "coordinator/state/cluster_index.hpp"
 #include "coordinator/state/helm_release.hpp"
 
@@ -28,7 +30,8 @@ struct MigrateOptions {
     bool yes = false;
     bool allow_unavailable = false;
     Placement placement;
-    Deadline deadline = {};
+    std::string reason;
+    Waiting waiting = {};
 };
 
 struct Migration {
@@ -49,21 +52,18 @@ struct Migration {
 };
 
 Result<Json::Value> Migration::request() const {
-    Json::Value request;
-    request["kind"] = "kraft-migration";
-    request["goal"] = options.goal;
-    request["reason"] = "ballast migrate " + options.goal;
-    request["allow_unavailable"] = options.allow_unavailable;
+    contract::KraftMigration request{.goal = options.goal,
+                                     .allow_unavailable = options.allow_unavailable};
     // confirm() shows the differences. An older coordinator has neither the route nor the member.
     if (options.goal == "finalize") {
         if (const auto compared = comparison();
             compared ? (*compared)["differences"].asUInt64() > 0
                      : compared.error().kind != ErrorKind::not_found) {
-            request["accept_metadata_changes"] = true;
+            request.accept_metadata_changes = true;
         }
     }
-    TRY_VOID(put_placement(options.placement, request));
-    return request;
+    TRY(request.hosts, chosen_hosts(options.placement));
+    return contract::request_body(request, options.reason);
 }
 
 // Empty where the cluster is not in Kubernetes.
@@ -156,6 +156,10 @@ int Migration::run() const {
     if (options.dry_run || !may_start) {
         return options.dry_run ? kExitDone : finish(*plan);
     }
+    if (const auto waits = check_waits(options.waiting, kWritesBundles);
+        !waits && needs_bundles(*plan)) {
+        return report_error(terminal, waits.error());
+    }
     if (const int confirmed = confirm(); confirmed != kExitDone) {
         return confirmed;
     }
@@ -165,9 +169,14 @@ int Migration::run() const {
         !written) {
         return report_error(terminal, written.error());
     }
-    const int ended =
-        run_staged(*asked, choice,
-                   options.deadline.followed_by(needs_bundles(*plan) ? kRunAgain : ""), terminal);
+    const int ended = run_operation(
+        {.request = *asked,
+         .waiting = options.waiting.followed_by(needs_bundles(*plan) ? kRunAgain : "")},
+        choice, terminal);
+    if (ended == kExitDone && !options.waiting.waits()) {
+        terminal.write("when it has finished, run this command again to see what remains to do\n");
+        return ended;
+    }
     return ended == kExitDone ? finish(*plan) : ended;
 }
 
@@ -206,7 +215,8 @@ int run_migrate(const Reader& read, const ClusterChoice& choice, Terminal& termi
                                  .yes = goal == "finalize" && read.flag("yes"),
                                  .allow_unavailable = read.flag("allow-unavailable"),
                                  .placement = read_placement(read),
-                                 .deadline = read_deadline(read)};
+                                 .reason = read.text("reason").value_or("ballast migrate " + goal),
+                                 .waiting = read_waiting(read)};
     start_operation_result(options.dry_run, terminal);
     terminal.result()["goal"] = options.goal;
     terminal.result()["steps"] = Json::arrayValue;
@@ -229,24 +239,18 @@ const std::vector<ExitCodeSpec> kMigrateCodes{
     {4, "the request was refused or not confirmed, or the migration is already finalized"},
     {5, "--timeout expired; the operation continues"}};
 
-std::vector<OptionSpec> migrate_options(std::vector<OptionSpec> options = {}) {
-    options.insert(
-        options.end(),
-        {{.name = "dry-run", .value = flag(), .help = "Only show the steps, or what blocks them"},
-         {.name = "wait", .value = flag(), .help = "Has no effect: the command always waits"},
-         wait_timeout(),
-         result_output(),
-         {.name = "allow-unavailable",
-          .value = flag(),
-          .help = "Also restart brokers with partitions that can never spare a replica"},
-         {.name = "hosts",
-          .value = value(ValueKind::file, "FILE"),
-          .help = "For a cluster on several hosts: an updated hosts.yaml"},
-         {.name = "archives",
-          .value = value(ValueKind::folder, "DIR"),
-          .help = "For a cluster on several hosts: the directory for the host bundles"},
-         on_host_option()});
-    return options;
+constexpr OperationSpec kMigrateOperation{
+    .waits = Waits::by_default, .plans = true, .restarts = true};
+
+std::vector<OptionSpec> migrate_options() {
+    return {{.name = "hosts",
+             .value = value(ValueKind::file, "FILE"),
+             .help = "For a cluster on several hosts: an updated hosts.yaml"},
+            {.name = "archives",
+             .value = value(ValueKind::folder, "DIR"),
+             .help = "For a cluster on several hosts: the directory for the host bundles"},
+            on_host_option(),
+            result_output()};
 }
 
 CommandSpec migrate_kraft_spec() {
@@ -261,6 +265,7 @@ CommandSpec migrate_kraft_spec() {
                 "migrate revert` is possible until then. The coordinator runs the migration as an "
                 "operation, which continues after Ctrl-C.",
             .options = migrate_options(),
+            .operation = kMigrateOperation,
             .examples = {{"ballast migrate kraft --dry-run",
                           "Check whether the cluster is ready to migrate"},
                          {"ballast migrate kraft", "Run or resume the migration"}},
@@ -276,6 +281,7 @@ CommandSpec migrate_revert_spec() {
                 "keeps the metadata changes made in the meantime. This is not possible once "
                 "`ballast migrate finalize` has started.",
             .options = migrate_options(),
+            .operation = kMigrateOperation,
             .examples = {{"ballast migrate revert", "Return to ZooKeeper"}},
             .exit_codes = kMigrateCodes};
 }
@@ -289,9 +295,9 @@ CommandSpec migrate_finalize_spec() {
             "All brokers must have switched to the controllers, and ZooKeeper must have caught up "
             "with them. The controllers restart one at a time, then the ZooKeeper servers are "
             "stopped. Their data is kept in `removed` in the cluster directory.",
-        .options = migrate_options({{.name = "yes",
-                                     .value = flag(),
-                                     .help = "Do not ask for the cluster name as confirmation"}}),
+        .options = migrate_options(),
+        .operation = kMigrateOperation,
+        .confirms = "Do not ask for the cluster name as confirmation",
         .examples = {{"ballast migrate finalize", "Complete the migration"}},
         .exit_codes = kMigrateCodes};
 }

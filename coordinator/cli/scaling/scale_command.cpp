@@ -1,4 +1,7 @@
 #include "coordinator/cli/scaling/scale_command.hpp"
+#include "common/document/members.hpp"
+#include "coordinator/cli/config/confirm_change.hpp"
+#include "coordinator/cli/operations/run_operation.hpp"
 
 #include <fmt/format.h>
 
@@ -18,6 +21,7 @@
 #include "coordinator/cli/scaling/scale_defaults.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
 #include "coordinator/cli/up/up.hpp"
+#include "coordinator/contract/codec.hpp"
 #include "coordinator/state/cluster_index.hpp"
 #include "coordinator/state/helm_release.hpp"
 
@@ -25,26 +29,24 @@ namespace ballast::cli {
 namespace {
 
 Result<Json::Value> scale_request(const ScaleOptions& options) {
-    Json::Value request;
-    request["kind"] = "scale";
-    request["role"] = options.role == "controllers" ? "controller" : options.role;
-    request["replicas"] = options.count;
-    request["remove"] = text_array(options.remove);
-    request["purge"] = options.purge;
-    request["rebalance"] = options.rebalance;
+    contract::Scale request{.role = options.role == "controllers" ? "controller" : options.role,
+                            .replicas = options.count,
+                            .remove = options.remove,
+                            .purge = options.purge,
+                            .rebalance = options.rebalance};
     if (options.allow_unavailable) {  // An older coordinator refuses the member.
-        request["allow_unavailable"] = true;
+        request.allow_unavailable = true;
     }
-    TRY(request["throttle"], parse_throttle(options.throttle));
-    TRY_VOID(put_placement(options.placement, request));
+    TRY(request.throttle, parse_throttle(options.throttle));
+    TRY(request.hosts, chosen_hosts(options.placement));
     auto reason = fmt::format("scale {} {}", options.role, options.count);
     constexpr std::size_t kMostNamed = 10;
     if (!options.remove.empty() && options.remove.size() <= kMostNamed) {
         reason += " without " + join(options.remove, ", ");
     }
-    request["reason"] =
-        reason + (options.purge ? " --purge" : "") + (options.rebalance ? "" : " --no-rebalance");
-    return request;
+    reason += options.purge ? " --purge" : "";
+    reason += options.rebalance ? "" : " --no-rebalance";
+    return contract::request_body(request, options.reason.empty() ? reason : options.reason);
 }
 
 std::vector<std::string> nodes_of_goal(const Json::Value& plan, const char* member) {
@@ -57,7 +59,8 @@ bool has_stage(const Json::Value& plan, const char* name) {
                        [&](const Json::Value& stage) { return stage["name"] == name; });
 }
 
-void describe_scale(const ScaleOptions& options, const Json::Value& plan, Terminal& terminal) {
+void describe_scale(const ScaleOptions& options, const Json::Value& plan,
+                    const contract::Scale::Details& details, Terminal& terminal) {
     const auto& goal = plan["goal"];
     auto& result = terminal.result();
     result["role"] = options.role;
@@ -65,14 +68,13 @@ void describe_scale(const ScaleOptions& options, const Json::Value& plan, Termin
     result["replicas"] = options.count;
     result["joining"] = goal["joining"];
     result["leaving"] = goal["leaving"];
-    const auto& details = plan["details"];
-    result["racks"] = details.get("racks", Json::objectValue);
-    result["warnings"] = details.get("warnings", Json::arrayValue);
+    add_to_result(contract::Codec<contract::Scale>::write_details(details), terminal);
     print_each_warning(terminal, result["warnings"]);
 }
 
 int print_scale_plan(const ScaleOptions& options, const Json::Value& plan,
-                     const ClusterChoice& choice, Terminal& terminal) {
+                     contract::Scale::Details details, const ClusterChoice& choice,
+                     Terminal& terminal) {
     const auto joining = nodes_of_goal(plan, "joining");
     const auto leaving = nodes_of_goal(plan, "leaving");
     if (!leaving.empty()) {
@@ -82,10 +84,10 @@ int print_scale_plan(const ScaleOptions& options, const Json::Value& plan,
         terminal.write(fmt::format(
             "the cluster already has {} {} nodes; an unfinished change would be completed\n",
             options.count, plan["goal"]["role"].asString()));
-    } else if (const auto& racks = plan["details"]["racks"]; !racks.empty()) {
+    } else if (!details.racks.empty()) {
         for (const auto& name : joining) {
             terminal.write(fmt::format("{} would join the cluster in rack {}\n", name,
-                                       printable(racks[name].asString())));
+                                       printable(details.racks[name])));
         }
     } else {
         terminal.write(fmt::format(
@@ -103,18 +105,57 @@ int print_scale_plan(const ScaleOptions& options, const Json::Value& plan,
     return plan_rebalance(request, OutputFormat::text, choice, terminal);
 }
 
+bool is_rebalancing(const Json::Value& operation) {
+    const auto& stages = operation["stages"];
+    return std::any_of(stages.begin(), stages.end(), [](const Json::Value& stage) {
+        return stage["name"] == "rebalance" && stage["operation"] != "";
+    });
+}
+
+Result<void> confirm_scale(const ScaleOptions& options, const Json::Value& request,
+                           const Json::Value& plan, const ClusterChoice& choice,
+                           Terminal& terminal) {
+    if (needs_bundles(plan)) {
+        TRY_VOID(check_waits(options.waiting.by_default(), kWritesBundles));
+    }
+    // A no would not stop an operation that has begun.
+    if (!terminal.can_ask() || !unfinished_operation(request, choice).isNull()) {
+        return {};
+    }
+    if (const auto leaving = nodes_of_goal(plan, "leaving"); options.purge && !leaving.empty()) {
+        return confirm_irreversible(
+            fmt::format("This permanently deletes the data of {}.", join(leaving, ", ")),
+            options.yes, terminal);
+    }
+    if (plan["goal"]["role"] != "controller") {
+        return {};
+    }
+    TRY(const auto present, document_in_force(choice));
+    return is_combined(present)
+               ? confirm_irreversible("The cluster cannot return to combined mode afterwards.",
+                                      options.yes, terminal)
+               : Result<void>();
+}
+
 int carry_out_scale(const ScaleOptions& options, const Json::Value& request,
                     const Json::Value& plan, const ClusterFolder& folder, Terminal& terminal) {
     const ClusterChoice choice{.dir = folder.root};
+    if (const auto confirmed = confirm_scale(options, request, plan, choice, terminal);
+        !confirmed) {
+        return report_error(terminal, confirmed.error());
+    }
     if (const auto written = write_bundles_to_add(plan, options.placement, folder, terminal);
         !written) {
         return report_error(terminal, written.error());
     }
     const bool ends_with_bundles = needs_bundles(plan) && !plan["goal"]["leaving"].empty();
-    const int code = run_staged(request, choice,
-                                options.deadline.followed_by(ends_with_bundles ? kRunAgain : ""),
-                                terminal, options.wait ? "" : "rebalance");
-    if (code != kExitDone) {
+    const auto waiting =
+        options.waiting.by_default().followed_by(ends_with_bundles ? kRunAgain : "");
+    const int code = run_operation({.request = request,
+                                    .waiting = waiting,
+                                    .is_enough = waiting.choice ? IsEnough() : is_rebalancing},
+                                   choice, terminal);
+    if (code != kExitDone || !waiting.waits()) {
         return code;
     }
     if (const auto written = write_bundles_to_remove(plan, options.placement, folder, terminal);
@@ -162,19 +203,20 @@ int scale_cluster(const ScaleOptions& options, const ClusterChoice& choice, Term
         }
         plan = plan_scale(options, *request, choice);
     }
-    if (!plan) {
-        return report_error(terminal, plan.error());
+    const auto details = contract::details_of<contract::Scale>(plan);
+    if (!details) {
+        return report_error(terminal, details.error());
     }
     const auto may_start = check_staged_plan(*plan);
     if (!may_start && may_start.error().code != "NOTHING_TO_DO") {
         return report_not_begun(may_start.error(), terminal);
     }
-    describe_scale(options, *plan, terminal);
+    describe_scale(options, *plan, *details, terminal);
     if (!may_start) {
         terminal.write(terminal.suggested(may_start.error().message + "\n"));
         return kExitDone;
     }
-    return options.dry_run ? print_scale_plan(options, *plan, choice, terminal)
+    return options.dry_run ? print_scale_plan(options, *plan, *details, choice, terminal)
                            : carry_out_scale(options, *request, *plan, *folder, terminal);
 }
 
@@ -203,9 +245,10 @@ int run_scale_command(const Reader& read, const ClusterChoice& choice, Terminal&
         .allow_unavailable = read.flag("allow-unavailable"),
         .placement = read_placement(read),
         .dry_run = read.flag("dry-run"),
-        .wait = read_wait(read),
+        .reason = read.text("reason").value_or(""),
+        .yes = read.flag("yes"),
         .output = read.output(),
-        .deadline = read_deadline(read)};
+        .waiting = read_waiting(read)};
     return run_scale(options, choice, terminal);
 }
 
@@ -226,7 +269,7 @@ CommandSpec scale_spec() {
             "coordinator, the command writes the host bundles and waits until the new nodes are "
             "installed.\nThe coordinator runs all steps as one operation, which continues after "
             "Ctrl-C. The command waits for every step except the rebalance after a scale-out; "
-            "--wait waits for that too.",
+            "--wait waits for that too, and --no-wait for nothing.",
         .arguments = {{.value = choice("ROLE", {"kafka", "zookeeper", "controllers"}),
                        .help = "The kind of node to scale"},
                       {.value = integer("N", 1, kMaxBrokers),
@@ -243,10 +286,6 @@ CommandSpec scale_spec() {
              {.name = "purge",
               .value = flag(),
               .help = "Also delete the data of the removed nodes"},
-             {.name = "allow-unavailable",
-              .value = flag(),
-              .help = "When leaving combined mode, also restart brokers with partitions that can "
-                      "never spare a replica"},
              {.name = "hosts",
               .value = value(ValueKind::file, "FILE"),
               .help = "For a cluster on several hosts: a hosts.yaml that includes the new nodes"},
@@ -254,12 +293,15 @@ CommandSpec scale_spec() {
               .value = value(ValueKind::folder, "DIR"),
               .help = "For a cluster on several hosts: the directory for the host bundles"},
              on_host_option(),
-             {.name = "dry-run",
-              .value = flag(),
-              .help = "Show what would change, and change nothing"},
-             wait_for_end(),
-             wait_timeout(),
              output({"text", "json", "yaml"})},
+        .operation =
+            OperationSpec{
+                .plans = true,
+                .restarts = true,
+                .unavailable_help =
+                    "When leaving combined mode, also restart brokers with partitions that can "
+                    "never spare a replica"},
+        .confirms = "Do not ask before --purge, or before leaving combined mode",
         .examples = {{"ballast scale kafka 5 --wait",
                       "Scale out to 5 brokers and wait for the rebalance"},
                      {"ballast scale kafka 3", "Scale down to 3 brokers"},

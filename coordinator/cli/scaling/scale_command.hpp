@@ -23,9 +23,10 @@ struct ScaleOptions {
     bool allow_unavailable = false;
     Placement placement = {};
     bool dry_run = false;
-    bool wait = false;
+    std::string reason = {};  // It replaces the usual one.
+    bool yes = false;
     OutputFormat output = OutputFormat::text;
-    Deadline deadline = {};
+    Waiting waiting = {};
 };
 
 int run_scale(const ScaleOptions& options, const ClusterChoice& choice, Terminal& terminal);

@@ -16,11 +16,13 @@
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/interrupt_wait.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
+#include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/operations/staged_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
 #include "coordinator/cli/security/certificate_refresh.hpp"
+#include "coordinator/contract/codec.hpp"
 #include "coordinator/platform/hosts/host_nodes.hpp"
 #include "coordinator/reconcile/rotation_stages.hpp"
 #include "coordinator/state/cluster_index.hpp"
@@ -148,9 +150,10 @@ class RotateCommand {
         const bool is_local = site_of(folder_).deployment == Deployment::local;
         const auto found = find_coordinator(folder_);
         const auto alive = check_coordinator_responds(found);
-        const auto code = alive      ? through_coordinator(*found)
-                          : is_local ? directly()
-                                     : Result<int>(std::unexpected(alive.error()));
+        if (alive) {
+            return through_coordinator();
+        }
+        const auto code = is_local ? directly() : std::unexpected(alive.error());
         return code ? *code : report_not_begun(code.error(), terminal_);
     }
 
@@ -159,11 +162,12 @@ class RotateCommand {
     const ClusterChoice& choice_;
     ClusterFolder folder_;
     Terminal& terminal_;
+    Waiting waiting_ = read_waiting(read_);
     std::optional<AuthorityStep> step_;
     std::vector<std::string> left_out_;  // the nodes that did not answer
 
     std::chrono::milliseconds limit() const {
-        return read_deadline(read_).timeout.value_or(kRotationWait);
+        return waiting_.deadline.timeout.value_or(kRotationWait);
     }
 
     void set_result(int issued) {
@@ -237,7 +241,7 @@ class RotateCommand {
             }
         }
         report_rotated(issued);
-        if (!read_wait(read_)) {
+        if (!waiting_.waits()) {
             return kExitDone;
         }
         const bool in_use = repeat_until(std::chrono::ceil<std::chrono::seconds>(limit()), [&] {
@@ -260,17 +264,25 @@ class RotateCommand {
     }
 
     Result<Json::Value> start_operation(const Coordinator& server) {
-        Json::Value request;
-        request["kind"] = read_.flag("ca") ? "rotate-ca" : "rotate-certificates";
-        request["allow_unavailable"] = read_.flag("allow-unavailable");
-        if (!read_.flag("ca")) {
-            request["nodes"] = text_array(read_.texts("node"));
+        const bool allow_unavailable = read_.flag("allow-unavailable");
+        const auto reason = read_.text("reason");
+        auto request =
+            read_.flag("ca")
+                ? contract::request_body(contract::RotateCa{.allow_unavailable = allow_unavailable},
+                                         reason)
+                : contract::request_body(
+                      contract::RotateCertificates{read_.texts("node"), allow_unavailable}, reason);
+        if (read_.flag("ca")) {
+            TRY_VOID(check_waits(
+                waiting_.by_default(),
+                "each step of a CA rotation ends with work for this host and for the clients"));
         }
         TRY(const auto plan, plan_staged(request, choice_));
         TRY_VOID(check_staged_plan(plan));
         step_ = parse_authority_step(plan["goal"]["step"].asString());
         if (step_) {
-            request["step"] = plan["goal"]["step"];
+            request = contract::request_body(
+                contract::RotateCa{plan["goal"]["step"].asString(), allow_unavailable}, reason);
         }
         if (step_ == AuthorityStep::trust &&
             ask_coordinator(server, {.target = "/v1/health"}).value_or(Json::Value())["verdict"] !=
@@ -295,11 +307,22 @@ class RotateCommand {
     }
 
     // It also follows the operation without --wait, because the next command would be refused.
-    Result<int> through_coordinator(const Coordinator& server) {
+    int through_coordinator() {
+        const auto follow = [this](const Coordinator& server, const Json::Value& started) {
+            const auto code = follow_rotation(server, started);
+            return code ? *code : report_not_begun(code.error(), terminal_);
+        };
+        return run_operation(
+            {.waiting = waiting_.by_default(),
+             .begin = [this](const Coordinator& server) { return start_operation(server); },
+             .follow = follow},
+            choice_, terminal_);
+    }
+
+    Result<int> follow_rotation(const Coordinator& server, const Json::Value& started) {
         constexpr std::chrono::seconds kUsuallyEnds{30};
-        TRY(const auto started, start_operation(server));
         const auto id = started["id"].asString();
-        const Deadline deadline{.timeout = read_wait(read_) ? limit() : kUsuallyEnds};
+        const Deadline deadline{.timeout = waiting_.waits() ? limit() : kUsuallyEnds};
         const auto end = watch_operation(
             server, id, terminal_, [](const Json::Value&) {}, {},
             [&](const Json::Value&) { return deadline.has_expired(); });
@@ -333,7 +356,7 @@ class RotateCommand {
             terminal_.write(fmt::format("{} is still running; follow it with `{}`\n", id, watch));
         }
         TRY_VOID(followed);
-        if (!read_wait(read_)) {
+        if (!waiting_.waits()) {
             return kExitDone;
         }
         return issued
@@ -362,45 +385,44 @@ CommandSpec certificates_spec() {
 }
 
 CommandSpec certificates_rotate_spec() {
-    auto limit = wait_timeout();
-    limit.help = "Stop waiting after this long; implies --wait";
-    return {.path = "certificates rotate",
-            .run = run_certificates_rotate,
-            .summary = "Rotate the node certificates or the CA",
-            .text =
-                "The nodes get new keys and certificates, signed by the same CA, without a "
-                "restart. Existing connections stay open, and new connections get the new "
-                "certificates. In Kubernetes the pods are replaced in a rolling restart.\nTo "
-                "rotate the CA, run the command three times with --ca. After the "
-                "first run, add the new CA to the client truststores. After the second, reissue "
-                "the client certificates. The third run removes the old CA.",
-            .options = {{.name = "ca",
-                         .value = flag(),
-                         .help = "Perform the next step of a CA rotation"},
-                        {.name = "node",
-                         .value = value(ValueKind::node, "NODE"),
-                         .help = "Rotate only this node's certificate; can be repeated",
-                         .repeatable = true},
-                        {.name = "allow-unavailable",
-                         .value = flag(),
-                         .help = "Remove the old CA although a host is down; in Kubernetes, also "
-                                 "restart brokers with partitions that can never spare a replica"},
-                        {.name = "wait",
-                         .value = flag(),
-                         .help = "Wait until every port presents its new certificate, for up to "
-                                 "one minute unless --timeout is set"},
-                        limit,
-                        result_output()},
-            .examples = {{"ballast certificates rotate --wait",
-                          "Rotate all node certificates and wait until they are in use"},
-                         {"ballast certificates rotate --ca", "Start or continue a CA rotation"}},
-            .exit_codes = {
-                {0, "the certificates were rotated"},
-                {1, "the operation was cancelled, paused or halted"},
-                {4, "a node or user would be locked out, or another operation is running"},
-                {5,
-                 "the certificates were rotated, but the wait ended before every port presented "
-                 "them"}}};
+    return {
+        .path = "certificates rotate",
+        .run = run_certificates_rotate,
+        .summary = "Rotate the node certificates or the CA",
+        .text =
+            "The nodes get new keys and certificates, signed by the same CA, without a "
+            "restart. Existing connections stay open, and new connections get the new "
+            "certificates. In Kubernetes the pods are replaced in a rolling restart.\nTo "
+            "rotate the CA, run the command three times with --ca. After the "
+            "first run, add the new CA to the client truststores. After the second, reissue "
+            "the client certificates. The third run removes the old CA.\nThe command follows the "
+            "operation for up to 30 seconds. With --wait, it waits until every port presents its "
+            "new certificate.",
+        .options = {{.name = "ca",
+                     .value = flag(),
+                     .help = "Perform the next step of a CA rotation"},
+                    {.name = "node",
+                     .value = value(ValueKind::node, "NODE"),
+                     .help = "Rotate only this node's certificate; can be repeated",
+                     .repeatable = true},
+                    result_output()},
+        .operation =
+            OperationSpec{.restarts = true,
+                          .timeout_help =
+                              "Stop waiting after this long; implies --wait (default: one minute)",
+                          .unavailable_help =
+                              "Remove the old CA although a host is down; in Kubernetes, also "
+                              "restart brokers with partitions that can never spare a replica"},
+        .examples = {{"ballast certificates rotate --wait",
+                      "Rotate all node certificates and wait until they are in use"},
+                     {"ballast certificates rotate --ca", "Start or continue a CA rotation"}},
+        .exit_codes = {
+            {0, "the certificates were rotated"},
+            {1, "the operation was cancelled, paused or halted"},
+            {4, "a node or user would be locked out, or another operation is running"},
+            {5,
+             "the certificates were rotated, but the wait ended before every port presented "
+             "them"}}};
 }
 
 CommandSpec certificates_refresh_spec() {

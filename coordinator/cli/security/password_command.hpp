@@ -7,8 +7,14 @@
 
 namespace ballast::cli {
 
-// Follows the operation to its end, and returns the exit code.
-int rotate_inter_broker_password(bool allow_unavailable, const Deadline& deadline,
-                                 const ClusterChoice& choice, Terminal& terminal);
+struct PasswordRotation {
+    std::string reason = "ballast secrets rotate";
+    bool allow_unavailable = false;
+    Waiting waiting = {};
+};
+
+// Returns the exit code.
+int rotate_inter_broker_password(const PasswordRotation& rotation, const ClusterChoice& choice,
+                                 Terminal& terminal);
 
 }  // namespace ballast::cli

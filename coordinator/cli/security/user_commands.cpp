@@ -12,6 +12,7 @@
 #include "coordinator/admin/users/user_directory.hpp"
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
+#include "coordinator/cli/config/confirm_change.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
@@ -204,6 +205,13 @@ int run_user_rotate(const Reader& read, const ClusterChoice& choice, Terminal& t
 }
 
 int run_user_delete(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    if (const auto confirmed = confirm_irreversible(
+            fmt::format("This deletes the credentials of {}, and its clients cannot log in again.",
+                        read.argument()),
+            read.flag("yes"), terminal);
+        !confirmed) {
+        return report_error(terminal, confirmed.error());
+    }
     return report(terminal, delete_user(read.argument(), choice, terminal));
 }
 
@@ -283,12 +291,14 @@ CommandSpec user_delete_spec() {
             "ACLs.",
         .arguments = {one_user()},
         .options = {result_output()},
+        .confirms = kDoNotAsk,
         .examples = {{"ballast user delete billing", "Delete the user billing"}},
-        .exit_codes = {
-            {0, "the user was deleted"},
-            {1, "the user does not exist"},
-            {3, "no broker responded, or the coordinator is unreachable"},
-            {4, "Kafka rejected the request, or `ballast secrets import` must run first"}}};
+        .exit_codes = {{0, "the user was deleted"},
+                       {1, "the user does not exist"},
+                       {3, "no broker responded, or the coordinator is unreachable"},
+                       {4,
+                        "it was not confirmed, Kafka rejected it, or `ballast secrets import` must "
+                        "run first"}}};
 }
 
 CommandSpec client_config_spec() {

@@ -158,8 +158,8 @@ CommandSpec import_inventory_spec() {
                      .help = "Allow revoked ACLs to return, and deny ACLs or a resource's last ACL "
                              "to be pruned"},
                     dry_run(),
-                    {.name = "yes", .value = flag(), .help = "Do not ask for confirmation"},
                     result_output()},
+        .confirms = kDoNotAsk,
         .examples = {{"ballast import before.json --dry-run", "Show what an import would change"}},
         .exit_codes = {{0, "the import is done, or there are no changes"},
                        {1, "the file cannot be read"},

@@ -337,10 +337,10 @@ CommandSpec topic_delete_spec() {
             "The command asks you to confirm by typing the topic's name. An internal topic, such "
             "as __consumer_offsets, also needs --allow-internal.",
         .arguments = {{.value = value(ValueKind::topic, "NAME"), .help = "Name of the topic"}},
-        .options =
-            {{.letter = 'y', .name = "yes", .value = flag(), .help = "Do not ask for confirmation"},
-             allow_internal("Delete an internal topic, and the state that Kafka keeps in it"),
-             output({"text", "json", "yaml"})},
+        .options = {allow_internal(
+                        "Delete an internal topic, and the state that Kafka keeps in it"),
+                    output({"text", "json", "yaml"})},
+        .confirms = kDoNotAsk,
         .examples = {{"ballast topic delete orders --yes", "Delete a topic without confirmation"}},
         .exit_codes = {{0, "the topic was deleted"},
                        {1, "the topic does not exist"},
@@ -374,13 +374,10 @@ CommandSpec topic_alter_spec() {
               .value = integer("N", 1, kMaxTopicPartitions),
               .help = "New total number of partitions"},
              dry_run(),
-             {.letter = 'y',
-              .name = "yes",
-              .value = flag(),
-              .help = "Do not ask for confirmation, even if records may be lost"},
              allow_internal("Add partitions to an internal topic or limit its retention, although "
                             "Kafka then loses state"),
              output({"text", "json", "yaml"})},
+        .confirms = "Do not ask for confirmation, even if records may be lost",
         .examples = {{"ballast topic alter orders --partitions 12 --dry-run",
                       "Preview an increase to 12 partitions"},
                      {"ballast topic alter orders --config retention.ms=1d",

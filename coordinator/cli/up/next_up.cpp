@@ -51,7 +51,7 @@ std::string held_next_start(const agent_api::NodeReport& report) {
     if (!report.next_start) {
         return {};
     }
-    const auto& [code, reason, next_step] = *report.next_start;
+    const auto& [code, reason, next_step, restart_helps] = *report.next_start;
     return printable(fmt::format("{} would fail to start again: {}: {}{}{}", report.name, code,
                                  reason, next_step.empty() ? "" : "; ", next_step));
 }

@@ -84,10 +84,9 @@ CommandSpec up_spec() {
               .value = flag(),
               .help =
                   "Do not create CDS archives; each JVM then starts about a second more slowly"},
-             {.name = "allow-unavailable",
-              .value = flag(),
-              .help = "Restart JVMs whose ballast-init has exited, even if that makes partitions "
-                      "or a single ZooKeeper server unavailable, or if the impact is unknown"},
+             allow_unavailable(
+                 "Restart JVMs whose ballast-init has exited, even if that makes partitions "
+                 "or a single ZooKeeper server unavailable, or if the impact is unknown"),
              {.name = "allow-downgrade",
               .value = flag(),
               .help = "Start the cluster although a newer version of Ballast has run it"},

@@ -1,4 +1,5 @@
 #include "coordinator/reconcile/actions/action.hpp"
+#include "coordinator/contract/codec.hpp"
 
 #include <fmt/format.h>
 
@@ -9,16 +10,25 @@
 namespace ballast::coordinator {
 namespace {
 
+template <class Request>
+Result<PreparedGoal> prepare_from_json(const ActionContext& context, const Json::Value& json) {
+    TRY(const auto request, contract::Codec<Request>::read(json));
+    TRY(auto prepared, prepare(context, request));
+    return PreparedGoal{std::move(prepared.goal),
+                        contract::Codec<Request>::write_details(std::move(prepared.details)),
+                        std::move(prepared.refusal)};
+}
+
 struct KindActions {
     OperationKind kind;
-    decltype(&prepare_scale) prepare;
+    Result<PreparedGoal> (*prepare)(const ActionContext&, const Json::Value&);
     decltype(&member_actions) actions;
 };
 
 constexpr std::array kKindActions{
 #define BALLAST_KIND(...)
-#define BALLAST_STAGED_KIND(kind, stages, cancel, prepare, actions, ...) \
-    KindActions{OperationKind::kind, prepare, actions},
+#define BALLAST_STAGED_KIND(kind, stages, cancel, Request, actions, ...) \
+    KindActions{OperationKind::kind, prepare_from_json<contract::Request>, actions},
 #include "coordinator/operations/kinds.def"
 };
 
@@ -55,7 +65,7 @@ Result<PreparedGoal> prepare_goal(OperationKind kind, const ActionContext& conte
     auto prepared =
         std::ranges::find(kKindActions, kind, &KindActions::kind)->prepare(context, request);
     if (!prepared && prepared.error().kind == ErrorKind::refused) {
-        return PreparedGoal{.goal = {}, .refusal = prepared.error()};
+        return PreparedGoal{.goal = {}, .details = Json::objectValue, .refusal = prepared.error()};
     }
     return prepared;
 }

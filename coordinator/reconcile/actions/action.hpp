@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "coordinator/admin/admin_cluster.hpp"
+#include "coordinator/contract/requests.hpp"
 #include "coordinator/platform/node_platform.hpp"
 #include "coordinator/reconcile/stage.hpp"
 
@@ -36,11 +37,15 @@ Result<ActionReport> run_action(const ActionContext& context, const Operation& o
                                 const Action& action);
 
 // What a request would do. It is also the answer of a dry run, so preparing changes nothing.
-struct PreparedGoal {
+template <class Details>
+struct Prepared {
     Goal goal;
-    Json::Value details = Json::objectValue;  // for the caller, also if it is refused
-    std::optional<Error> refusal = {};        // NOTHING_TO_DO if the cluster is as desired
+    Details details = {};               // for the caller, also if it is refused
+    std::optional<Error> refusal = {};  // NOTHING_TO_DO if the cluster is as desired
 };
+template <class Request>
+using PreparedFor = Prepared<typename Request::Details>;
+using PreparedGoal = Prepared<Json::Value>;
 // `request` has only the members of this kind of operation. Errors: invalid, and those of the
 // agents. An error of the kind `refused` is the same as a refusal without details.
 Result<PreparedGoal> prepare_goal(OperationKind kind, const ActionContext& context,
@@ -48,9 +53,10 @@ Result<PreparedGoal> prepare_goal(OperationKind kind, const ActionContext& conte
 
 // Each subject defines these in its own file.
 #define BALLAST_KIND(...)
-#define BALLAST_STAGED_KIND(kind, stages, cancel, prepare, actions, ...) \
-    std::vector<ActionRow> actions();                                    \
-    Result<PreparedGoal> prepare(const ActionContext& context, const Json::Value& request);
+#define BALLAST_STAGED_KIND(kind, stages, cancel, Request, actions, ...)         \
+    std::vector<ActionRow> actions();                                            \
+    Result<PreparedFor<contract::Request>> prepare(const ActionContext& context, \
+                                                   const contract::Request& request);
 #include "coordinator/operations/kinds.def"
 
 std::vector<ActionRow> cordon_actions();

@@ -88,12 +88,11 @@ std::vector<ActionRow> finalize_actions() {
 }
 
 // The operation book refuses it beside any other operation, which might be a downgrade.
-Result<PreparedGoal> prepare_finalize(const ActionContext& context, const Json::Value& request) {
-    const JsonView view(request);
-    TRY_VOID(view.only({"eligible_leaders"}));
-    PreparedGoal prepared{.goal = {}};
+Result<PreparedFor<contract::FinalizeUpgrade>> prepare(const ActionContext& context,
+                                                       const contract::FinalizeUpgrade& request) {
+    PreparedFor<contract::FinalizeUpgrade> prepared{.goal = {}};
     auto& goal = prepared.goal;
-    TRY(goal.eligible_leaders, view.boolean_or("eligible_leaders", false));
+    goal.eligible_leaders = request.eligible_leaders.value_or(false);
     goal.step = document::minor_version(context.document.kafka.version);
     if (has_zookeeper(context.document)) {
         return fail(ErrorKind::refused,
@@ -103,13 +102,11 @@ Result<PreparedGoal> prepare_finalize(const ActionContext& context, const Json::
                                 document::kProtocolKey, goal.step));
     }
     TRY(const auto plan, plan_features(context.cluster, goal));
-    prepared.details["left_disabled"] = text_array(plan.left_disabled);
-    prepared.details["changes"] = Json::arrayValue;
+    prepared.details.left_disabled = plan.left_disabled;
     for (const auto& feature : plan.to_raise) {
-        auto& change = prepared.details["changes"].append(Json::objectValue);
-        change["key"] = feature.name;
-        change["old"] = kafka::level_of(plan.present, feature.name);
-        change["new"] = feature.level;
+        prepared.details.changes.push_back({.key = feature.name,
+                                            .before = kafka::level_of(plan.present, feature.name),
+                                            .after = feature.level});
     }
     if (plan.to_raise.empty()) {
         prepared.refusal = Error{ErrorKind::refused,

@@ -20,18 +20,16 @@ std::vector<ActionRow> log_dir_actions() {
     return {{kFindMetadataLog, find_metadata_log}};
 }
 
-Result<PreparedGoal> prepare_emptying(const ActionContext& /*context*/,
-                                      const Json::Value& request) {
-    const JsonView view(request);
-    TRY_VOID(view.only({"log_dir", "exclude", "throttle"}));
+Result<PreparedFor<contract::EmptyLogDir>> prepare(const ActionContext& /*context*/,
+                                                   const contract::EmptyLogDir& request) {
     Goal goal;
-    TRY(goal.log_dir, view.string("log_dir"));
+    goal.log_dir = request.log_dir;
     if (goal.log_dir.empty()) {
         return fail(ErrorKind::invalid, "/log_dir: must name a log directory");
     }
-    TRY(goal.exclude, view.strings("exclude"));
-    TRY(goal.throttle, read_move_limit(request));
-    return PreparedGoal{.goal = std::move(goal)};
+    goal.exclude = request.exclude.value_or(contract::Names());
+    TRY(goal.throttle, read_move_limit(request.throttle.value_or(Json::Value())));
+    return Prepared<contract::NoDetails>{.goal = std::move(goal)};
 }
 
 }  // namespace ballast::coordinator

@@ -100,17 +100,17 @@ std::vector<ActionRow> maintenance_actions() {
             {kElectOwnLeaders, elect_after_maintenance}};
 }
 
-Result<PreparedGoal> prepare_maintenance(const ActionContext& context, const Json::Value& request) {
+Result<PreparedFor<contract::Maintenance>> prepare(const ActionContext& context,
+                                                   const contract::Maintenance& request) {
     const auto& folder = context.cluster.folder;
-    const JsonView view(request);
-    TRY(const auto name, view.string("host"));
-    TRY(const bool allow_unavailable, view.boolean_or("allow_unavailable", false));
+    const auto& name = request.host;
+    const bool allow_unavailable = request.allow_unavailable.value_or(false);
     TRY(const auto host, read_host(folder, name));
     TRY(const auto members, read_members(folder));
     TRY_VOID(operator_agents(folder));
     TRY(auto goal,
         maintenance_goal(context.view, name, members_at(members, host.address), allow_unavailable));
-    return PreparedGoal{.goal = std::move(goal)};
+    return Prepared<contract::NoDetails>{.goal = std::move(goal)};
 }
 
 }  // namespace ballast::coordinator

@@ -6,14 +6,12 @@
 
 #include "common/agent_api/at_once.hpp"
 #include "common/base/json.hpp"
-#include "common/base/json_null.hpp"
 #include "common/base/text.hpp"
 #include "common/document/members.hpp"
 #include "common/document/pools.hpp"
 #include "common/kafka/broker_registrations.hpp"
 #include "common/kafka/canary_topic_name.hpp"
 #include "coordinator/admin/topics/topic_client.hpp"
-#include "coordinator/operations/roll_options_json.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/rack_coverage.hpp"
 #include "coordinator/platform/hosts/host_nodes.hpp"
@@ -188,22 +186,20 @@ std::string controller_removal_warning(const ActionContext& context) {
                              kUnregisterByHand);
 }
 
-Result<Json::Value> scale_details(const ActionContext& context, const Goal& goal) {
-    Json::Value details;
-    details["warnings"] = Json::arrayValue;
-    details["racks"] = Json::objectValue;
+Result<contract::Scale::Details> scale_details(const ActionContext& context, const Goal& goal) {
+    contract::Scale::Details details;
     const auto warning = goal.leaving.empty() ? ""
                          : goal.role == Role::controller
                              ? controller_removal_warning(context)
                              : emptied_racks_warning(context.document, context.view, goal.leaving);
     if (goal.role == Role::controller && is_combined(context.document)) {
-        details["warnings"].append("the cluster cannot return to combined mode afterwards");
+        details.warnings.emplace_back("the cluster cannot return to combined mode afterwards");
         if (goal.replicas < std::ssize(context.view.kafka.quorum.voters)) {
-            details["warnings"].append("the new quorum is smaller and tolerates fewer failures");
+            details.warnings.emplace_back("the new quorum is smaller and tolerates fewer failures");
         }
     }
     if (!warning.empty()) {
-        details["warnings"].append(warning);
+        details.warnings.emplace_back(warning);
     }
     if (goal.role == Role::kafka && !goal.joining.empty() && context.instances.can_scale() &&
         has_configured_racks(context.document, context.view)) {
@@ -211,26 +207,16 @@ Result<Json::Value> scale_details(const ActionContext& context, const Goal& goal
         for (const int id : ids_of(planned, Role::kafka)) {
             if (const auto name = fmt::format("kafka-{}", id);
                 std::ranges::count(goal.joining, name) > 0) {
-                details["racks"][name] = rack_of_broker(planned, id);
+                details.racks[name] = rack_of_broker(planned, id);
             }
         }
     }
     return details;
 }
 
-Result<std::map<std::string, std::string>> read_hosts(const Json::Value& request) {
-    std::map<std::string, std::string> hosts;
-    if (request.isMember("hosts")) {
-        TRY(const auto view, JsonView(request).object("hosts"));
-        for (const auto& node : request["hosts"].getMemberNames()) {
-            TRY(hosts[node], view.string(node.c_str()));
-        }
-    }
-    return hosts;
-}
-
 // The platform may refuse, and the caller still learns which nodes the change concerns.
-Result<PreparedGoal> checked_by_platform(const ActionContext& context, Goal goal) {
+template <class Details>
+Result<Prepared<Details>> checked_by_platform(const ActionContext& context, Goal goal) {
     for (const auto& [node, host] : goal.hosts) {
         if (std::ranges::count(goal.joining, node) == 0) {
             return fail(ErrorKind::invalid,
@@ -242,8 +228,8 @@ Result<PreparedGoal> checked_by_platform(const ActionContext& context, Goal goal
     if (!checked && checked.error().kind != ErrorKind::refused) {
         return std::unexpected(checked.error());
     }
-    return PreparedGoal{.goal = std::move(goal),
-                        .refusal = checked ? std::nullopt : std::optional(checked.error())};
+    return Prepared<Details>{.goal = std::move(goal),
+                             .refusal = checked ? std::nullopt : std::optional(checked.error())};
 }
 
 }  // namespace
@@ -273,36 +259,28 @@ std::vector<ActionRow> member_actions() {
             {kUnregisterControllers, unregister_controllers}};
 }
 
-Result<PreparedGoal> prepare_scale(const ActionContext& context, const Json::Value& request) {
-    constexpr int kMostReplicas = 1000;
-    const JsonView view(request);
-    TRY_VOID(view.only({"role", "replicas", "remove", "purge", "rebalance", "throttle",
-                        "allow_unavailable", "hosts", "pools"}));
+Result<PreparedFor<contract::Scale>> prepare(const ActionContext& context,
+                                             const contract::Scale& request) {
     Goal asked;
-    TRY(const auto role, view.string("role"));
+    const auto& role = request.role;
     if (!parse_role(role)) {
         return fail(ErrorKind::invalid, "/role: must be kafka, zookeeper or controller");
     }
     asked.role = *parse_role(role);
-    const auto replicas = integer_within(request["replicas"], 1, kMostReplicas);
-    if (!replicas) {
-        return fail(ErrorKind::invalid,
-                    fmt::format("/replicas: must be an integer from 1 to {}", kMostReplicas));
-    }
-    asked.replicas = *replicas;
-    TRY(asked.leaving, view.strings("remove"));
-    TRY(asked.purge, view.boolean_or("purge", false));
+    asked.replicas = request.replicas;
+    asked.leaving = request.remove.value_or(contract::Names());
+    asked.purge = request.purge.value_or(false);
     if (asked.purge && context.instances.control == NodeControl::chart) {
         return fail(ErrorKind::refused,
                     "in Kubernetes, the coordinator cannot delete volume claims; scale in without "
                     "--purge, then run `kubectl delete pvc` for the removed pods");
     }
-    TRY(asked.rebalance, view.boolean_or("rebalance", true));
-    TRY(asked.allow_unavailable, view.boolean_or("allow_unavailable", false));
-    TRY(asked.throttle, read_move_limit(request));
-    TRY(asked.hosts, read_hosts(request));
-    if (request.isMember("pools")) {
-        TRY(asked.pools.emplace().after, document::parse_pools(to_json(request["pools"])));
+    asked.rebalance = request.rebalance.value_or(true);
+    asked.allow_unavailable = request.allow_unavailable.value_or(false);
+    TRY(asked.throttle, read_move_limit(request.throttle.value_or(Json::Value())));
+    asked.hosts = request.hosts.value_or(contract::NodeHosts());
+    if (request.pools) {
+        TRY(asked.pools.emplace().after, document::parse_pools(to_json(*request.pools)));
     } else if (asked.role == Role::kafka && asked.leaving.empty()) {
         // The chart's own number of brokers stands for its pools, which continues a cancelled move.
         if (auto chart = context.platform.brokers_of_chart();
@@ -321,28 +299,27 @@ Result<PreparedGoal> prepare_scale(const ActionContext& context, const Json::Val
         TRY_VOID(check_kafka_can_split(context));
     }
     goal.cordoned = brokers_to_cordon(context, goal.leaving);
-    TRY(auto prepared, checked_by_platform(context, std::move(goal)));
+    TRY(auto prepared, checked_by_platform<contract::Scale::Details>(context, std::move(goal)));
     if (!prepared.refusal) {
         TRY(prepared.details, scale_details(context, prepared.goal));
-        if (is_null_member(request, "remove") && !prepared.goal.leaving.empty()) {
-            prepared.details["warnings"].append(default_removal_warning(prepared.goal));
+        if (request.is_remove_null && !prepared.goal.leaving.empty()) {
+            prepared.details.warnings.emplace_back(default_removal_warning(prepared.goal));
         }
     }
     return prepared;
 }
 
-Result<PreparedGoal> prepare_migration(const ActionContext& context, const Json::Value& request) {
-    const JsonView view(request);
-    TRY_VOID(view.only({"goal", "allow_unavailable", "hosts", "accept_metadata_changes"}));
+Result<PreparedFor<contract::KraftMigration>> prepare(const ActionContext& context,
+                                                      const contract::KraftMigration& request) {
     Goal asked;
-    TRY(asked.step, view.string("goal"));
-    TRY(asked.allow_unavailable, view.boolean_or("allow_unavailable", false));
-    TRY(asked.hosts, read_hosts(request));
+    asked.step = request.goal;
+    asked.allow_unavailable = request.allow_unavailable.value_or(false);
+    asked.hosts = request.hosts.value_or(contract::NodeHosts());
     TRY(auto goal,
         migration_goal(std::move(asked), context.document, context.view, context.instances));
     const bool adds_members = goal.replicas > goal.replicas_before;
-    return adds_members ? checked_by_platform(context, std::move(goal))
-                        : PreparedGoal{.goal = std::move(goal)};
+    return adds_members ? checked_by_platform<contract::NoDetails>(context, std::move(goal))
+                        : Prepared<contract::NoDetails>{.goal = std::move(goal)};
 }
 
 }  // namespace ballast::coordinator

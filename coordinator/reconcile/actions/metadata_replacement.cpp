@@ -46,21 +46,22 @@ Result<void> check_metadata_can_be_copied(const ClusterView& view, const std::st
         "NOT_SAFE");
 }
 
-void settle_newer_records(const LossConsent& consent, PreparedGoal& prepared) {
+void settle_newer_records(const LossConsent& consent,
+                          PreparedFor<contract::ReplaceNode>& prepared) {
     auto& [goal, details, refusal] = prepared;
     const auto& node = goal.nodes.front();
     const auto effects =
         effects_of(guard::ReturnAfterRecovery{.node = node, .epoch = goal.recovery.new_epoch});
     const auto& loss = effects.front();
-    details["data_loss"] = true;
-    details["loss"] = loss.message;
-    details["loss_id"] = loss.id();
+    details.data_loss = true;
+    details.loss = loss.message;
+    details.loss_id = loss.id();
     guard::Consent given{.loss = consent.is_given && consent.loss_id.empty()};
     if (consent.is_given && !consent.loss_id.empty()) {
         given.effects = {consent.loss_id};
     }
     if (const auto checked = guard::check_consent(effects, given); !checked) {
-        details["next"] = agent_api::missed_recovery_remedy(node, true);
+        details.next = agent_api::missed_recovery_remedy(node, true);
         refusal = consent.is_given
                       ? checked.error()
                       : Error{ErrorKind::refused, "records may be lost, and that was not accepted",
@@ -72,7 +73,7 @@ void settle_newer_records(const LossConsent& consent, PreparedGoal& prepared) {
 
 Result<bool> plan_metadata_replacement(const ActionContext& context, const NodeIdentity& node,
                                        bool votes, const LossConsent& consent,
-                                       PreparedGoal& prepared) {
+                                       PreparedFor<contract::ReplaceNode>& prepared) {
     // An older agent cannot tell.
     const auto found = ask_metadata_damage(context, node, {}).value_or(Json::objectValue);
     TRY(const auto file, JsonView(found).string_or("file", ""));

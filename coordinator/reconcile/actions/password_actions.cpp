@@ -95,12 +95,10 @@ std::vector<ActionRow> password_actions() {
             {kFindOutdatedPasswords, find_outdated_passwords}};
 }
 
-Result<PreparedGoal> prepare_password_rotation(const ActionContext& context,
-                                               const Json::Value& request) {
-    const JsonView view(request);
-    TRY_VOID(view.only({"allow_unavailable"}));
+Result<PreparedFor<contract::RotatePassword>> prepare(const ActionContext& context,
+                                                      const contract::RotatePassword& request) {
     Goal goal;
-    TRY(goal.allow_unavailable, view.boolean_or("allow_unavailable", false));
+    goal.allow_unavailable = request.allow_unavailable.value_or(false);
     if (!context.instances.can_scale()) {
         return fail(ErrorKind::refused,
                     "cannot send a new password to hosts that have not joined the cluster; run "
@@ -132,7 +130,7 @@ Result<PreparedGoal> prepare_password_rotation(const ActionContext& context,
                         refused.front().message,
                     refused.front().unknown ? "NOT_KNOWN" : "NOT_SAFE");
     }
-    return PreparedGoal{.goal = std::move(goal)};
+    return Prepared<contract::NoDetails>{.goal = std::move(goal)};
 }
 
 }  // namespace ballast::coordinator

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "common/agent_api/at_once.hpp"
+#include "common/agent_api/old_versions.hpp"
 #include "common/agent_api/stop_purpose.hpp"
 #include "common/agent_api/symptoms.hpp"
 #include "common/base/json.hpp"
@@ -310,25 +311,25 @@ Result<ActionReport> find_stranded_brokers(const ActionContext& context, const O
                                      join(stranded, " "))};
 }
 
-Json::Value describe_copies(const LogSurvey& survey) {
-    Json::Value copies = Json::arrayValue;
+std::vector<contract::MetadataCopy> describe_copies(const LogSurvey& survey) {
+    std::vector<contract::MetadataCopy> copies;
     for (const auto& node : survey) {
-        auto& copy = copies.append(node.log ? to_json_value(node.log->end) : Json::objectValue);
-        copy["node"] = node.node;
+        auto& copy = copies.emplace_back(contract::MetadataCopy{.node = node.node});
         if (!node.log) {
-            copy["problem"] = node.log.error().message;
+            copy.problem = node.log.error().message;
             continue;
         }
-        copy["directory"] = node.log->directory;
+        copy.epoch = node.log->end.epoch;
+        copy.offset = node.log->end.offset;
+        copy.directory = node.log->directory;
         if (!node.log->is_empty()) {
-            copy["last_write"] =
+            copy.last_write =
                 to_rfc3339(WallTime(std::chrono::milliseconds{node.log->last_write_ms}));
         }
     }
     return copies;
 }
 
-// A node that runs must not be declared lost just because its log could not be read.
 Result<void> check_surveyed_nodes(const ClusterView& view, const LogSurvey& survey) {
     for (const auto& node : survey) {
         const auto* const seen = find_node(view, node.node);
@@ -337,8 +338,7 @@ Result<void> check_surveyed_nodes(const ClusterView& view, const LogSurvey& surv
             return fail(ErrorKind::refused, "the state of " + node.node + " is not known yet",
                         "NOT_KNOWN");
         }
-        if (!node.log && node.log.error().code == "NOT_FOUND" &&
-            node.log.error().message.contains(agent_api::kMetadataLogPath)) {
+        if (!node.log && agent_api::lacks_route(node.log.error(), agent_api::kMetadataLogPath)) {
             return fail(
                 ErrorKind::refused,
                 "the agent of " + node.node + " is too old for a recovery; upgrade it first",
@@ -379,10 +379,11 @@ Result<void> check_leader_listener(const ActionContext& context, const std::stri
                 "NO_CONTROLLER");
 }
 
-Result<void> describe_recovery(const ActionContext& context, PreparedGoal& prepared) {
+Result<void> describe_recovery(const ActionContext& context,
+                               PreparedFor<contract::RecoverQuorum>& prepared) {
     auto& [goal, details, refusal] = prepared;
     const auto survey = survey_metadata_logs(context);
-    details["copies"] = describe_copies(survey);
+    details.copies = describe_copies(survey);
     TRY_VOID(check_surveyed_nodes(context.view, survey));
     TRY(goal, plan_recovery(survey));
     TRY_VOID(check_leader_listener(context, goal.recovery.leader));
@@ -392,13 +393,13 @@ Result<void> describe_recovery(const ActionContext& context, PreparedGoal& prepa
                                                     {{"lost", lost_broker_list(context, goal)}})}));
     TRY(const auto source, agent_api::read_metadata_log_report(answer));
     const auto loss = loss_of_recovery(goal);
-    details["source"] = goal.recovery.source;
-    details["leader"] = goal.recovery.leader;
-    details["lost"] = text_array(goal.also_lost);
-    details["loss"] = loss.message;
-    details["loss_id"] = loss.id();
-    details["out_of_sync"] = text_array(source.out_of_sync);
-    details["without_replica"] = text_array(source.without_replica);
+    details.source = goal.recovery.source;
+    details.leader = goal.recovery.leader;
+    details.lost = goal.also_lost;
+    details.loss = loss.message;
+    details.loss_id = loss.id();
+    details.out_of_sync = source.out_of_sync;
+    details.without_replica = source.without_replica;
     return {};
 }
 
@@ -414,13 +415,12 @@ std::vector<ActionRow> recovery_actions() {
             {kResumeControllers, start_controllers}};
 }
 
-Result<PreparedGoal> prepare_recovery(const ActionContext& context, const Json::Value& request) {
-    const JsonView view(request);
-    TRY_VOID(view.only({"lost", "loss_id"}));
-    TRY(const auto named, view.strings("lost"));
-    TRY(const auto loss_id, view.string_or("loss_id", ""));
+Result<PreparedFor<contract::RecoverQuorum>> prepare(const ActionContext& context,
+                                                     const contract::RecoverQuorum& request) {
+    const auto named = request.lost.value_or(contract::Names());
+    const auto loss_id = request.loss_id.value_or("");
     TRY_VOID(check_recoverable(context.view, context.document));
-    PreparedGoal prepared;
+    PreparedFor<contract::RecoverQuorum> prepared;
     auto checked = describe_recovery(context, prepared);
     if (checked) {
         checked = check_recovery_consent(prepared.goal, named, loss_id);

@@ -309,27 +309,27 @@ std::string accepting_command(const std::string& node, const std::vector<std::st
 
 // Adds the loss to the details, and then either accepts it in the goal or refuses it.
 Result<void> settle_loss(const ActionContext& context, const LostReplicas& lost,
-                         const LossConsent& consent, PreparedGoal& prepared) {
+                         const LossConsent& consent, PreparedFor<contract::ReplaceNode>& prepared) {
     auto& [goal, details, refusal] = prepared;
     const auto& node = goal.nodes.front();
     auto names = partitions_losing_records(lost);
-    details["partitions"] = lost_replicas_page(lost);
-    details["loss_id"] = sha256_hex(join(names, ",") + ";" + std::to_string(lost.alone.size()));
+    details.partitions = lost_replicas_page(lost);
+    details.loss_id = sha256_hex(join(names, ",") + ";" + std::to_string(lost.alone.size()));
     if (!lost.away.empty()) {
         auto offline = offline_brokers(lost);
         const auto first = join(offline, ", ");
         offline.insert(offline.end(), goal.also_lost.begin(), goal.also_lost.end());
-        details["next"] = fmt::format("start {} first; only if that data is lost too: {}", first,
-                                      accepting_command(node, offline));
+        details.next = fmt::format("start {} first; only if that data is lost too: {}", first,
+                                   accepting_command(node, offline));
         return fail(ErrorKind::refused, offline_replicas_text(node, lost));
     }
     if (!consent.is_given) {
-        details["next"] = accepting_command(node, goal.also_lost);
+        details.next = accepting_command(node, goal.also_lost);
         return fail(
             ErrorKind::refused,
             "records would be lost; restore the broker's disk if you can, or accept the loss");
     }
-    if (!consent.loss_id.empty() && details["loss_id"] != consent.loss_id) {
+    if (!consent.loss_id.empty() && details.loss_id != consent.loss_id) {
         return fail(ErrorKind::refused,
                     fmt::format("the partitions that would lose records have changed since the "
                                 "loss was confirmed; run `ballast node replace {}` to review them",
@@ -377,25 +377,24 @@ std::vector<ActionRow> replace_actions() {
             {kRemoveOwnVote, change_own_vote}};
 }
 
-Result<PreparedGoal> prepare_replace(const ActionContext& context, const Json::Value& request) {
+Result<PreparedFor<contract::ReplaceNode>> prepare(const ActionContext& context,
+                                                   const contract::ReplaceNode& request) {
     constexpr std::size_t kMostAlsoLost = 1000;
-    const JsonView view(request);
-    TRY_VOID(view.only({"node", "accept_loss", "also_lost", "loss_id"}));
     LossConsent consent;
-    TRY(consent.is_given, view.boolean_or("accept_loss", false));
-    TRY(consent.loss_id, view.string_or("loss_id", ""));
-    TRY(const auto name, view.string("node"));
-    PreparedGoal prepared{.goal = {.nodes = {name}}};
+    consent.is_given = request.accept_loss.value_or(false);
+    consent.loss_id = request.loss_id.value_or("");
+    const auto& name = request.node;
+    PreparedFor<contract::ReplaceNode> prepared{.goal = {.nodes = {name}}};
     auto& goal = prepared.goal;
-    TRY(goal.also_lost, view.strings("also_lost"));
+    goal.also_lost = request.also_lost.value_or(contract::Names());
     if (goal.also_lost.size() > kMostAlsoLost) {
         return fail(ErrorKind::invalid,
                     fmt::format("/also_lost: must name at most {} brokers", kMostAlsoLost));
     }
     TRY(const auto node, replaced_node(context, goal));
     goal.role = node.role;
-    prepared.details["node"] = node.name;
-    prepared.details["data_loss"] = false;
+    prepared.details.node = node.name;
+    prepared.details.data_loss = false;
 
     const auto report = ask_replaced(context, node);
     TRY(const bool votes, is_quorum_member(context, node, report));
@@ -423,9 +422,9 @@ Result<PreparedGoal> prepare_replace(const ActionContext& context, const Json::V
     if (survey.lost.empty()) {
         return prepared;
     }
-    prepared.details["data_loss"] = true;
+    prepared.details.data_loss = true;
     if (survey.logs_unknown) {
-        prepared.details["warning"] = fmt::format(
+        prepared.details.warning = fmt::format(
             "all disks of {} count as lost, because its agent did not list what is left on them: "
             "{}",
             node.name, survey.logs_unknown->message);

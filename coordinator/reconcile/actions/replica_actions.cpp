@@ -6,6 +6,7 @@
 
 #include "common/agent_api/at_once.hpp"
 #include "common/agent_api/damaged_copies.hpp"
+#include "common/agent_api/old_versions.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "common/kafka/features.hpp"
@@ -43,7 +44,7 @@ Json::Value read_copy_check(const Result<std::string>& answer) {
         return *check;
     }
     Json::Value failed;
-    failed["error"] = check.error().message.contains(agent_api::kReplicaCheckPath)
+    failed["error"] = agent_api::lacks_route(check.error(), agent_api::kReplicaCheckPath)
                           ? "its agent is too old; upgrade the agents first"
                           : check.error().message;
     return failed;
@@ -231,22 +232,20 @@ std::vector<ActionRow> replica_actions() {
             {kEndSetAside, ask_to_set_aside}};
 }
 
-Result<PreparedGoal> prepare_replica_replacement(const ActionContext& context,
-                                                 const Json::Value& request) {
-    const JsonView view(request);
-    TRY_VOID(view.only({"node", "partition", "allow_unavailable"}));
-    TRY(const auto name, view.string("node"));
-    PreparedGoal prepared{.goal = {.nodes = {name}}};
+Result<PreparedFor<contract::ReplaceReplica>> prepare(const ActionContext& context,
+                                                      const contract::ReplaceReplica& request) {
+    const auto& name = request.node;
+    PreparedFor<contract::ReplaceReplica> prepared{.goal = {.nodes = {name}}};
     auto& goal = prepared.goal;
-    TRY(goal.partition, view.string("partition"));
-    TRY(goal.allow_unavailable, view.boolean_or("allow_unavailable", false));
+    goal.partition = request.partition;
+    goal.allow_unavailable = request.allow_unavailable.value_or(false);
     TRY(const auto replica, find_replaced_replica(goal, context.view));
     const auto* const node = find_node(context.view, name);
     if (node == nullptr || !is_fresh(context.view, node->heard)) {
         return fail(ErrorKind::refused, "the agent of " + name + " is not responding", "NOT_KNOWN");
     }
     const auto read = continue_reading(context, goal, replica, Json::objectValue);
-    prepared.details["copies"] = text_array(read.notes);
+    prepared.details.copies = read.notes;
     if (read.items.empty()) {
         prepared.refusal = Error{ErrorKind::refused, no_sound_copy(goal), kNoSoundCopy};
         return prepared;

@@ -130,7 +130,7 @@ Result<void> check_pods_can_be_replaced(const ActionContext& context, const Goal
                 "NOT_SAFE");
 }
 
-Result<PreparedGoal> checked_rotation(const ActionContext& context, Goal goal) {
+Result<Prepared<contract::NoDetails>> checked_rotation(const ActionContext& context, Goal goal) {
     const auto& folder = context.cluster.folder;
     TRY([[maybe_unused]] const auto signer, signing_authority(folder));
     if (is_host_installation(folder) && !context.instances.is_managed()) {
@@ -144,8 +144,9 @@ Result<PreparedGoal> checked_rotation(const ActionContext& context, Goal goal) {
     if (!checked && checked.error().kind != ErrorKind::refused) {
         return std::unexpected(checked.error());
     }
-    return PreparedGoal{.goal = std::move(goal),
-                        .refusal = checked ? std::nullopt : std::optional(checked.error())};
+    return Prepared<contract::NoDetails>{
+        .goal = std::move(goal),
+        .refusal = checked ? std::nullopt : std::optional(checked.error())};
 }
 
 }  // namespace
@@ -158,13 +159,11 @@ std::vector<ActionRow> rotation_actions() {
         {kAwaitAnsweringPorts, await_ports}};
 }
 
-Result<PreparedGoal> prepare_certificate_rotation(const ActionContext& context,
-                                                  const Json::Value& request) {
-    const JsonView view(request);
-    TRY_VOID(view.only({"nodes", "allow_unavailable"}));
+Result<PreparedFor<contract::RotateCertificates>> prepare(
+    const ActionContext& context, const contract::RotateCertificates& request) {
     Goal goal;
-    TRY(goal.allow_unavailable, view.boolean_or("allow_unavailable", false));
-    TRY(const auto names, view.strings("nodes"));
+    goal.allow_unavailable = request.allow_unavailable.value_or(false);
+    const auto names = request.nodes.value_or(contract::Names());
     TRY(const auto nodes, choose_nodes(context.cluster.nodes, names));
     for (const auto& node : nodes) {
         goal.nodes.push_back(node.name);
@@ -172,13 +171,12 @@ Result<PreparedGoal> prepare_certificate_rotation(const ActionContext& context,
     return checked_rotation(context, std::move(goal));
 }
 
-Result<PreparedGoal> prepare_ca_rotation(const ActionContext& context, const Json::Value& request) {
-    const JsonView view(request);
-    TRY_VOID(view.only({"step", "allow_unavailable"}));
+Result<PreparedFor<contract::RotateCa>> prepare(const ActionContext& context,
+                                                const contract::RotateCa& request) {
     Goal goal;
     goal.step = to_string(next_authority_step(context.cluster.folder));
-    TRY(goal.allow_unavailable, view.boolean_or("allow_unavailable", false));
-    TRY(const auto expected, view.string_or("step", goal.step));
+    goal.allow_unavailable = request.allow_unavailable.value_or(false);
+    const auto expected = request.step.value_or(goal.step);
     if (!parse_authority_step(expected)) {
         return fail(ErrorKind::invalid, "/step: must be trust, sign or forget");
     }

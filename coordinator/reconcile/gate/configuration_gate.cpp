@@ -257,16 +257,17 @@ net::awaitable<std::vector<std::string>> review_as_scale(GateParts& parts, Revie
                                                          Role role) {
     const int count = replicas_of(reviewed.wanted, role);
     auto& difference = reviewed.change.differences.front();
-    const auto key = difference.parts.key + ": ";
+    const auto& key = difference.parts.key;
     std::erase_if(reviewed.change.refused,
-                  [&](const Blocker& blocker) { return blocker.message.starts_with(key); });
+                  [&](const Blocker& blocker) { return blocker.key == key; });
     std::vector<std::string> notes;
     // As for any other change, downtime is judged when it is applied.
     if (const auto settled = co_await settle_staged(parts, {.work = {.kind = OperationKind::scale}},
                                                     scale_body(role, count, true));
         !settled) {
         const auto& error = settled.error().error;
-        reviewed.change.refused.push_back({.code = error.code, .message = key + error.message});
+        reviewed.change.refused.push_back(
+            {.code = error.code, .message = key + ": " + error.message});
         co_return notes;
     }
     difference.restarts =

@@ -1,4 +1,5 @@
 #include "coordinator/reconcile/gate/staged_gate.hpp"
+#include "coordinator/contract/codec.hpp"
 
 #include <json/value.h>
 #include <algorithm>
@@ -60,6 +61,7 @@ net::awaitable<Result<StagedPlan>> plan_staged(GateParts& parts, OperationReques
     }
     co_await parts.catch_up();
     StagedPlan plan;
+    plan.prepared.details = Json::objectValue;
     if (const auto may = check_may_act(wanted.work.kind, *parts.view()); !may) {
         plan.prepared.refusal = may.error();
         co_return plan;
@@ -98,11 +100,10 @@ net::awaitable<Gated<OperationRequest>> settle_staged(GateParts& parts, Operatio
 }
 
 std::string scale_body(Role role, int replicas, bool allow_unavailable) {
-    Json::Value body;
-    body["allow_unavailable"] = allow_unavailable;
-    body["role"] = std::string(to_string(role));
-    body["replicas"] = replicas;
-    return to_json(body);
+    return to_json(
+        contract::Codec<contract::Scale>::write({.role = std::string(to_string(role)),
+                                                 .replicas = replicas,
+                                                 .allow_unavailable = allow_unavailable}));
 }
 
 }  // namespace ballast::coordinator

@@ -10,9 +10,11 @@ import schemathesis
 TOLERATES_NULL = (
     "/alter",
     "/backup-schedule",
+    "/hold",
     "/import",
     "/operation",
     "/operations",
+    "/release",
     "/scan",
     "/start",
     "/stop",

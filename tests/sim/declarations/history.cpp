@@ -219,7 +219,7 @@ class History {
             return any<std::string>({"delete", "compact", "compact,delete", " compact, delete"});
         }
         return one_in(3) ? any<std::string>({"1000 ", "+1000", "\t01000\n", "1000\x1f", "10\uff10",
-                                             " -1", "7d", "1e3"})
+                                             " -1", "7x", "1e3"})
                          : any<std::string>({"100", "1000", "10000", "-1"});
     }
 

@@ -130,13 +130,13 @@ TEST(Args, TimeoutImpliesWaitOnEveryCommandThatStartsAnOperation) {
           "operations cancel", "operations pause", "operations watch", "migrate kraft",
           "migrate revert", "migrate finalize"}) {
         const Line line(command + " --timeout 5m -o json");
-        EXPECT_TRUE(read_wait(line.reader)) << command;
+        EXPECT_TRUE(read_waiting(line.reader).waits()) << command;
         EXPECT_EQ(read_deadline(line.reader).timeout, minutes(5)) << command;
     }
     const Line unlimited("operations rollback --wait");
-    EXPECT_TRUE(read_wait(unlimited.reader));
+    EXPECT_TRUE(read_waiting(unlimited.reader).waits());
     EXPECT_FALSE(read_deadline(unlimited.reader).timeout);
-    EXPECT_FALSE(read_wait(Line("roll").reader));
+    EXPECT_FALSE(read_waiting(Line("roll").reader).waits());
 }
 
 TEST(Args, FindsAHandlerForEveryCommandOfTheTable) {

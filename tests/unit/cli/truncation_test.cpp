@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 
 #include "common/base/json.hpp"
+#include "common/base/setting_value.hpp"
 #include "common/kafka/list_offsets.hpp"
 #include "coordinator/admin/topics/topic_change.hpp"
 #include "coordinator/admin/topics/truncation_by_time.hpp"

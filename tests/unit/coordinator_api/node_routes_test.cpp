@@ -40,9 +40,27 @@ TEST_F(NodeRoutes, LetNobodyOverrideANo) {
     api_.view() = cluster_of(3, 3, {{"single", 1, {{{0}, {0}}}}}, {"a", "b", "c"});
     EXPECT_THAT(message_of(api_.order("/v1/nodes/kafka-0/stop", "")),
                 testing::HasSubstr("only replica"));
-    EXPECT_EQ(api_.order("/v1/nodes/kafka-0/stop", R"({"allow_unavailable": true})").status, 400);
+    EXPECT_EQ(api_.order("/v1/nodes/kafka-0/stop", R"({"force": true})").status, 400);
     EXPECT_EQ(api_.post("/v1/nodes/kafka-1/stop", "").status, 403);
     EXPECT_EQ(api_.post("/v1/nodes/kafka-1/start", "").status, 403);
+}
+
+TEST_F(NodeRoutes, AllowUnavailableExcusesOnlyWhatCanNeverBeSpared) {
+    api_.view() =
+        cluster_of(3, 3, {{"single", 1, {{{0}, {0}}}}, {"orders", 2, {{{0, 1, 2}, {0, 1, 2}}}}},
+                   {"a", "b", "c"});
+    const auto* const allowed = R"({"allow_unavailable": true})";
+    EXPECT_EQ(code_of(api_.order("/v1/nodes/kafka-0/stop", "")), "NOT_SAFE");
+    EXPECT_EQ(api_.order("/v1/nodes/kafka-0/stop", allowed).status, 202);
+    EXPECT_EQ(code_of(api_.order("/v1/nodes/kafka-1/stop", allowed)), "NOT_SAFE");
+}
+
+TEST_F(NodeRoutes, LetOnlyAnOperatorHoldAndReleaseANodeDuringAnOperation) {
+    ASSERT_LT(api_.order("/v1/operations", R"({"kind": "roll"})").status, 300);
+    for (const auto* const path : {"/v1/nodes/kafka-0/hold", "/v1/nodes/kafka-0/release"}) {
+        EXPECT_EQ(api_.post(path, "").status, 403);
+        EXPECT_EQ(api_.order(path, R"({"reason": "a heap dump"})").status, 202);
+    }
 }
 
 TEST_F(NodeRoutes, StopNothingWhileAnOperationRuns) {

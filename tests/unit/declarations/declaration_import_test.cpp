@@ -117,5 +117,16 @@ TEST(DeclarationImport, RefusesMorePartitionsThanATopicCanHave) {
     EXPECT_THAT(done.error().message, HasSubstr("a.yaml:2: partitions must be"));
 }
 
+TEST(DeclaredTopicSettings, AcceptTheUnitsOfTheCommandLine) {
+    const auto text_of = [](const std::string& settings) {
+        return to_yaml(
+            document::read_declarations(
+                "topics: [{name: a, config: " + settings + ", confirm: " + settings + "}]", "")
+                .value());
+    };
+    EXPECT_EQ(text_of("{retention.ms: 7d, retention.bytes: 1GiB}"),
+              text_of("{retention.ms: 604800000, retention.bytes: 1073741824}"));
+}
+
 }  // namespace
 }  // namespace ballast::cli

@@ -1,5 +1,6 @@
 #include <gmock/gmock.h>
 
+#include "common/base/bytes.hpp"
 #include "coordinator/admin/declared/declaration_review.hpp"
 #include "coordinator/admin/declared/declared_values.hpp"
 #include "coordinator/admin/topics/import_plan.hpp"
@@ -16,6 +17,28 @@ TEST_F(DeclaredObjects, ShorterRetentionNeedsAMarkWithItsValue) {
     EXPECT_THAT(declare_topic(entry + ", confirm: {retention.ms: 500}"), IsEmpty());
     EXPECT_THAT(declare_topic(entry + ", confirm: {retention.ms: 10}"), SizeIs(1));
     EXPECT_THAT(report_.refused, IsEmpty());
+}
+
+TEST_F(DeclaredObjects, AUnitThatAnOlderVersionStoredNeedsANewConfirmation) {
+    const auto replace = [](auto& stored, const std::string& from, const std::string& to) {
+        for (auto at = stored->find(from); at != std::string::npos; at = stored->find(from)) {
+            stored->replace(at, from.size(), to);
+        }
+    };
+    // Kafka refuses this unit, as it refused all units then.
+    declare_topic("config: {retention.ms: 10xs}, confirm: {retention.ms: 10xs}");
+    setting("retention.ms") = "5000";
+    auto& text = kafka_.files.declarations;
+    auto& record = kafka_.files.record;
+    const auto digest = [&] { return sha256_hex(text->substr(text->find('\n') + 1)); };
+    const auto before = digest();
+    replace(text, "10xs", "10ms");
+    replace(record, "10xs", "10ms");
+    replace(record, before, digest());
+
+    EXPECT_THAT(pass(), IsEmpty());
+    EXPECT_FALSE(report_.is_outdated);
+    EXPECT_EQ(setting("retention.ms"), "5000");
 }
 
 TEST_F(DeclaredObjects, OneAdvisedLineConfirmsAllOfAnEntry) {
@@ -355,7 +378,7 @@ TEST(DeclarationReview, FindsWhatNeedsNoCluster) {
     cluster.declared = parse_declarations(R"(
 topics:
   - {name: a.b, config: {retention.ms: "+5 ", cleanup.policy: "compact, delete", remote.storage.enable: true}}
-  - {name: a_b, config: {retention_ms: 1, retention.ms: 7d, num.io.threads: 1, min.insync.replicas: 2}}
+  - {name: a_b, config: {retention_ms: 1, retention.ms: 7x, num.io.threads: 1, min.insync.replicas: 2}}
 acls: [{user: u, operations: read, topics: a, host: app.example.com}]
 quotas: [{user: "*", limits: {producer_byte_rate: 1M}}])",
                                           "")
@@ -366,7 +389,7 @@ quotas: [{user: "*", limits: {producer_byte_rate: 1M}}])",
                                  HasSubstr(text));
     };
     EXPECT_THAT(review.refusals, ElementsAre(says("collides"), says("num.io.threads: unknown"),
-                                             says("'7d'"), says("did you mean retention.ms?")));
+                                             says("'7x'"), says("did you mean retention.ms?")));
     EXPECT_THAT(review.warnings, ElementsAre(says("not an IP address"), says("<default>")));
 }
 

@@ -4,8 +4,10 @@ ballast_test(golden_test
 target_compile_definitions(golden_test PRIVATE BALLAST_GOLDEN="${CMAKE_CURRENT_SOURCE_DIR}")
 
 if(NOT BALLAST_SANITIZE)
-  add_test(NAME golden_requests_test
-    COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/requests_test.py $<TARGET_FILE:ballast>)
-  set_tests_properties(golden_requests_test PROPERTIES LABELS unit TIMEOUT 600)
+  foreach(name requests shared_flags)
+    add_test(NAME golden_${name}_test
+      COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py $<TARGET_FILE:ballast>)
+    set_tests_properties(golden_${name}_test PROPERTIES LABELS unit TIMEOUT 600)
+  endforeach()
   add_dependencies(golden_test ballast)
 endif()

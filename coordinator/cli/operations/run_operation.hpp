@@ -1,0 +1,40 @@
+// The one way in which a command starts or resumes an operation, and follows it.
+#pragma once
+
+#include <json/value.h>
+
+#include <functional>
+#include <string_view>
+
+#include "coordinator/cli/client/cluster_choice.hpp"
+#include "coordinator/cli/client/coordinator_client.hpp"
+#include "coordinator/cli/frame/deadline.hpp"
+#include "coordinator/cli/operations/operation_watch.hpp"
+#include "coordinator/cli/output/output_format.hpp"
+#include "coordinator/cli/output/terminal.hpp"
+
+namespace ballast::cli {
+
+// Most commands set only the first two members.
+struct OperationRun {
+    Json::Value request = {};  // This is the body of POST /v1/operations.
+    Waiting waiting = {};
+    OutputFormat format = OutputFormat::text;
+    std::string_view wanted_state = "DONE";  // The command also succeeds in this state.
+    IsEnough is_enough = {};
+    // Gets the operation in another way than with one request.
+    std::function<Result<Json::Value>(const Coordinator&)> begin = {};
+    // Reports why nothing has started, and returns the exit code.
+    std::function<int(const Error&)> report_failure = {};
+    // Shows the progress in another form, and returns the exit code.
+    std::function<int(const Coordinator&, const Json::Value& operation)> follow = {};
+};
+
+// An unfinished operation with stages that has the subject of the request is resumed instead. The
+// operation is terminal.result()["operation"] afterwards. Returns the exit code.
+int run_operation(const OperationRun& run, const ClusterChoice& choice, Terminal& terminal);
+
+// Refuses --no-wait where the command itself must finish the work, for that reason.
+Result<void> check_waits(const Waiting& waiting, std::string_view reason);
+
+}  // namespace ballast::cli
