@@ -2,7 +2,7 @@ ballast_precompiled_header(ballast_coordinator_headers coordinator/coordinator_p
 set(BALLAST_IO_HEADERS ballast_coordinator_headers)
 
 ballast_add_folders(contract model guard plan agents inventory operations reconcile store web api admin state pki cli
-  platform upkeep direct doctor mirror usage credentials)
+  platform upkeep direct doctor mirror usage credentials host import)
 
 # The parts of the program that tests look at, too.
 ballast_library(coordinator_identity SOURCES coordinator_identity.cpp DEPS ballast_base)

@@ -13,7 +13,7 @@
 #include "coordinator/cli/frame/help.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/structured_output.hpp"
-#include "coordinator/cli/output/suggestion.hpp"
+#include "coordinator/host/client/suggestion.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 
 namespace ballast::cli {

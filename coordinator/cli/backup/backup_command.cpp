@@ -7,11 +7,11 @@
 
 #include "common/base/files.hpp"
 #include "coordinator/cli/backup/backup_options.hpp"
-#include "coordinator/cli/backup/snapshot.hpp"
-#include "coordinator/cli/client/coordinator_client.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/host/client/coordinator_client.hpp"
+#include "coordinator/host/restore/snapshot.hpp"
 #include "coordinator/model/agentless_errors.hpp"
 #include "coordinator/state/cluster_index.hpp"
 

@@ -8,7 +8,7 @@
 #include "common/kafka/broker_client.hpp"
 #include "common/net/address.hpp"
 #include "coordinator/cli/client/bootstrap.hpp"
-#include "coordinator/cli/install/bundle_secrets.hpp"
+#include "coordinator/host/install/bundle_secrets.hpp"
 #include "coordinator/state/bootstrap_service.hpp"
 #include "coordinator/state/helm_release.hpp"
 

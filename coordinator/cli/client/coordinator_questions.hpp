@@ -9,8 +9,8 @@
 #include "common/document/document.hpp"
 #include "common/http/client.hpp"
 #include "coordinator/cli/client/cluster_choice.hpp"
-#include "coordinator/cli/client/coordinator_client.hpp"
 #include "coordinator/cli/output/terminal.hpp"
+#include "coordinator/host/client/coordinator_client.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 
 namespace ballast::cli {

@@ -10,13 +10,13 @@
 #include "common/base/marked_text.hpp"
 #include "common/base/utf8.hpp"
 #include "common/document/document.hpp"
-#include "coordinator/cli/config/broker_import.hpp"
-#include "coordinator/cli/config/declaration_import.hpp"
-#include "coordinator/cli/config/document_file.hpp"
-#include "coordinator/cli/config/properties_file.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/host/client/document_file.hpp"
+#include "coordinator/import/broker_import.hpp"
+#include "coordinator/import/declaration_import.hpp"
+#include "coordinator/import/properties_file.hpp"
 
 namespace ballast::cli {
 namespace {

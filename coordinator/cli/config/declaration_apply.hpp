@@ -4,8 +4,8 @@
 #include <json/value.h>
 
 #include "common/document/declarations.hpp"
-#include "coordinator/cli/client/coordinator_client.hpp"
 #include "coordinator/cli/output/terminal.hpp"
+#include "coordinator/host/client/coordinator_client.hpp"
 
 namespace ballast::cli {
 

@@ -10,7 +10,7 @@
 #include "common/document/values.hpp"
 #include "coordinator/admin/declared/declaration_review.hpp"
 #include "coordinator/admin/temporary_folder.hpp"
-#include "coordinator/cli/config/document_file.hpp"
+#include "coordinator/host/client/document_file.hpp"
 #include "coordinator/platform/local/processes.hpp"
 #include "coordinator/platform/local/program_folder.hpp"
 #include "coordinator/state/cluster_folder.hpp"

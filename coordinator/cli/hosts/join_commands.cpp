@@ -3,12 +3,12 @@
 #include <json/value.h>
 #include "common/base/plural.hpp"
 #include "coordinator/cli/client/admin_call.hpp"
-#include "coordinator/cli/config/document_file.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/hosts/coordinator_host.hpp"
-#include "coordinator/cli/hosts/host_setup.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/host/client/document_file.hpp"
+#include "coordinator/host/service/coordinator_host.hpp"
+#include "coordinator/host/service/host_setup.hpp"
 #include "coordinator/platform/hosts/first_nodes.hpp"
 #include "coordinator/platform/local/java_home.hpp"
 

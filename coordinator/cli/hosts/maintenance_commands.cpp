@@ -13,12 +13,12 @@
 #include "common/base/units.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/interrupt_wait.hpp"
-#include "coordinator/cli/hosts/coordinator_host.hpp"
-#include "coordinator/cli/hosts/host_service.hpp"
-#include "coordinator/cli/hosts/host_setup.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/host/client/interrupt_wait.hpp"
+#include "coordinator/host/service/coordinator_host.hpp"
+#include "coordinator/host/service/host_service.hpp"
+#include "coordinator/host/service/host_setup.hpp"
 
 namespace ballast::cli {
 namespace {

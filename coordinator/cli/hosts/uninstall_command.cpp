@@ -6,10 +6,10 @@
 #include <span>
 #include "common/base/text.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/hosts/coordinator_host.hpp"
-#include "coordinator/cli/hosts/host_setup.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/host/service/coordinator_host.hpp"
+#include "coordinator/host/service/host_setup.hpp"
 #include "coordinator/platform/hosts/bundle_generation.hpp"
 #include "coordinator/platform/hosts/first_nodes.hpp"
 #include "coordinator/state/declarations_file.hpp"

@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "coordinator/cli/install/machine_prepare.hpp"
 #include "coordinator/cli/output/terminal.hpp"
+#include "coordinator/host/install/machine_prepare.hpp"
 
 namespace ballast::cli {
 

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "coordinator/admin/support/log_source.hpp"
-#include "coordinator/cli/client/coordinator_client.hpp"
+#include "coordinator/host/client/coordinator_client.hpp"
 
 namespace ballast::cli {
 

@@ -8,9 +8,9 @@
 
 #include "common/base/clock.hpp"
 #include "common/base/display_width.hpp"
-#include "coordinator/cli/frame/interrupt_wait.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/host/client/interrupt_wait.hpp"
 
 namespace ballast::cli {
 namespace {

@@ -11,11 +11,11 @@
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/interrupt_wait.hpp"
 #include "coordinator/cli/node/agent_upgrade.hpp"
 #include "coordinator/cli/node/node_result.hpp"
 #include "coordinator/cli/node/several_nodes.hpp"
 #include "coordinator/cli/output/errors.hpp"
+#include "coordinator/host/client/interrupt_wait.hpp"
 
 namespace ballast::cli {
 namespace {

@@ -10,7 +10,6 @@
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/interrupt_wait.hpp"
 #include "coordinator/cli/node/node_result.hpp"
 #include "coordinator/cli/node/orders.hpp"
 #include "coordinator/cli/node/several_nodes.hpp"
@@ -18,6 +17,7 @@
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/progress.hpp"
 #include "coordinator/cli/status/pages.hpp"
+#include "coordinator/host/client/interrupt_wait.hpp"
 
 namespace ballast::cli {
 namespace {

@@ -9,11 +9,11 @@
 
 #include "common/base/text.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
-#include "coordinator/cli/frame/interrupt_wait.hpp"
 #include "coordinator/cli/operations/operation_pages.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/host/client/interrupt_wait.hpp"
 
 namespace ballast::cli {
 namespace {

@@ -6,11 +6,11 @@
 #include <string_view>
 
 #include "coordinator/cli/client/cluster_choice.hpp"
-#include "coordinator/cli/client/coordinator_client.hpp"
 #include "coordinator/cli/frame/deadline.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/output/output_format.hpp"
 #include "coordinator/cli/output/terminal.hpp"
+#include "coordinator/host/client/coordinator_client.hpp"
 
 namespace ballast::cli {
 

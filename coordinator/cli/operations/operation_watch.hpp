@@ -10,9 +10,9 @@
 
 #include "common/base/result.hpp"
 #include "coordinator/cli/client/cluster_choice.hpp"
-#include "coordinator/cli/client/coordinator_client.hpp"
 #include "coordinator/cli/frame/deadline.hpp"
 #include "coordinator/cli/output/terminal.hpp"
+#include "coordinator/host/client/coordinator_client.hpp"
 
 namespace ballast::cli {
 

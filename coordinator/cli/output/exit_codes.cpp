@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include "coordinator/host/client/document_file.hpp"
+
 namespace ballast::cli {
 
 int exit_code_of(const Error& error) {

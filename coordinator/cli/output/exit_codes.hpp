@@ -13,8 +13,6 @@ constexpr int kExitUnreachable = 3;
 constexpr int kExitRefused = 4;
 constexpr int kExitTimedOut = 5;
 
-// A document that is wrong is a "no" and not a wrong command line.
-constexpr const char* kInvalidDocument = "INVALID_DOCUMENT";
 // The coordinator refuses because it lacks facts: that is no "no".
 constexpr const char* kNotKnown = "NOT_KNOWN";
 

@@ -13,11 +13,11 @@
 #include "common/base/units.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command_specs.hpp"
-#include "coordinator/cli/frame/interrupt_wait.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/status/pages.hpp"
+#include "coordinator/host/client/interrupt_wait.hpp"
 #include "coordinator/platform/local/node_layout.hpp"
 
 namespace ballast::cli {

@@ -9,10 +9,10 @@
 #include "coordinator/admin/support/agent_log_source.hpp"
 #include "coordinator/admin/support/broker_loggers.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
-#include "coordinator/cli/frame/interrupt_wait.hpp"
 #include "coordinator/cli/logs/log_stream.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/security/acl_uses.hpp"
+#include "coordinator/host/client/interrupt_wait.hpp"
 
 namespace ballast::cli {
 namespace {

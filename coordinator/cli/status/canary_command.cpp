@@ -7,10 +7,10 @@
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/cluster_status.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/interrupt_wait.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/status/canary_page.hpp"
+#include "coordinator/host/client/interrupt_wait.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 #include "coordinator/state/cluster_index.hpp"
 

@@ -7,13 +7,13 @@
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/client/pod_command.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/interrupt_wait.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
-#include "coordinator/cli/output/suggestion.hpp"
 #include "coordinator/cli/status/pages.hpp"
 #include "coordinator/cli/status/top_clients.hpp"
+#include "coordinator/host/client/interrupt_wait.hpp"
+#include "coordinator/host/client/suggestion.hpp"
 
 namespace ballast::cli {
 namespace {

@@ -1,6 +1,6 @@
 #include "coordinator/cli/status/system_inits.hpp"
 
-#include "coordinator/cli/client/clean_stop.hpp"
+#include "coordinator/host/client/clean_stop.hpp"
 #include "coordinator/platform/local/processes.hpp"
 #include "coordinator/state/helm_release.hpp"
 

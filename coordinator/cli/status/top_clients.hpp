@@ -5,9 +5,9 @@
 
 #include <string>
 
-#include "coordinator/cli/client/coordinator_client.hpp"
 #include "coordinator/cli/frame/argument_reader.hpp"
 #include "coordinator/cli/output/terminal.hpp"
+#include "coordinator/host/client/coordinator_client.hpp"
 
 namespace ballast::cli {
 

@@ -2,12 +2,12 @@
 #include "coordinator/admin/support/agent_log_source.hpp"
 #include "coordinator/admin/support/collect_cluster.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
-#include "coordinator/cli/client/coordinator_client.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/interrupt_wait.hpp"
 #include "coordinator/cli/logs/coordinator_log_source.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/host/client/coordinator_client.hpp"
+#include "coordinator/host/client/interrupt_wait.hpp"
 
 namespace ballast::cli {
 namespace {

@@ -8,12 +8,12 @@
 #include "common/base/display_width.hpp"
 #include "common/base/json.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
-#include "coordinator/cli/config/document_file.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
+#include "coordinator/host/client/document_file.hpp"
 #include "coordinator/inventory/inventory_json.hpp"
 
 namespace ballast::cli {

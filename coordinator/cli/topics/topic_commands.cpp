@@ -8,7 +8,6 @@
 #include "coordinator/admin/topics/internal_topics.hpp"
 #include "coordinator/admin/topics/refusals.hpp"
 #include "coordinator/admin/topics/topic_json.hpp"
-#include "coordinator/cli/client/coordinator_client.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/errors.hpp"
@@ -17,6 +16,7 @@
 #include "coordinator/cli/topics/producers_command.hpp"
 #include "coordinator/cli/topics/topic_output.hpp"
 #include "coordinator/cli/topics/truncate_command.hpp"
+#include "coordinator/host/client/coordinator_client.hpp"
 #include "coordinator/state/cluster_index.hpp"
 
 namespace ballast::cli {

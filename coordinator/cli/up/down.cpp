@@ -9,7 +9,6 @@
 
 #include "common/base/display_width.hpp"
 #include "coordinator/admin/agents.hpp"
-#include "coordinator/cli/client/clean_stop.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/interrupts.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
@@ -17,6 +16,7 @@
 #include "coordinator/cli/up/next_up.hpp"
 #include "coordinator/cli/up/purge.hpp"
 #include "coordinator/cli/up/stopper.hpp"
+#include "coordinator/host/client/clean_stop.hpp"
 #include "coordinator/platform/local/coordinator_process.hpp"
 #include "coordinator/state/cluster_id.hpp"
 #include "coordinator/state/cluster_index.hpp"

@@ -8,7 +8,7 @@
 
 #include "common/base/clock.hpp"
 #include "common/base/result.hpp"
-#include "coordinator/cli/client/coordinator_client.hpp"
+#include "coordinator/host/client/coordinator_client.hpp"
 
 namespace ballast::cli {
 

@@ -6,7 +6,7 @@
 #include <algorithm>
 
 #include "common/base/text.hpp"
-#include "coordinator/cli/client/coordinator_client.hpp"
+#include "coordinator/host/client/coordinator_client.hpp"
 #include "coordinator/platform/local/node_layout.hpp"
 
 namespace ballast::cli {

@@ -2,8 +2,8 @@
 #include <fmt/format.h>
 #include "common/base/text.hpp"
 #include "common/document/members.hpp"
-#include "coordinator/cli/backup/stored_journal.hpp"
 #include "coordinator/cli/up/cluster_start.hpp"
+#include "coordinator/host/restore/stored_journal.hpp"
 #include "coordinator/platform/hosts/stored_state.hpp"
 #include "coordinator/state/revisions.hpp"
 

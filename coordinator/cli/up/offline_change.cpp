@@ -6,8 +6,8 @@
 
 #include "common/base/display_width.hpp"
 #include "coordinator/cli/config/declaration_apply.hpp"
-#include "coordinator/cli/config/document_file.hpp"
 #include "coordinator/cli/output/errors.hpp"
+#include "coordinator/host/client/document_file.hpp"
 #include "coordinator/plan/stale_revision.hpp"
 
 namespace ballast::cli {

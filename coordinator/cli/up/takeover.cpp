@@ -7,9 +7,9 @@
 #include <map>
 #include <optional>
 
-#include "coordinator/cli/client/coordinator_client.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/progress.hpp"
+#include "coordinator/host/client/coordinator_client.hpp"
 #include "coordinator/platform/local/lost_jvm_agent.hpp"
 #include "coordinator/platform/local/lost_jvms.hpp"
 

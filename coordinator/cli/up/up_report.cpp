@@ -4,7 +4,7 @@
 
 #include "common/document/listeners.hpp"
 #include "coordinator/cli/client/bootstrap.hpp"
-#include "coordinator/cli/output/suggestion.hpp"
+#include "coordinator/host/client/suggestion.hpp"
 
 namespace ballast::cli {
 

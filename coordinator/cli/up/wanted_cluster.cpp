@@ -10,6 +10,7 @@
 #include "common/document/migration.hpp"
 #include "common/net/address.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/host/client/document_file.hpp"
 #include "coordinator/platform/local/path_rules.hpp"
 
 namespace ballast::cli {

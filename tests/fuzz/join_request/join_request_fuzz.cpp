@@ -8,14 +8,14 @@
 
 #include "common/base/json.hpp"
 #include "common/tls/authority.hpp"
-#include "coordinator/cli/hosts/host_setup.hpp"
+#include "coordinator/host/service/host_setup.hpp"
 #include "coordinator/platform/hosts/joined_hosts.hpp"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     using namespace ballast;
     static const auto kAuthority = tls::Authority::create("fuzz").value();
     const std::string text(reinterpret_cast<const char*>(data), size);
-    if (const auto endpoint = cli::parse_coordinator_url(text);
+    if (const auto endpoint = parse_coordinator_url(text);
         endpoint && (endpoint->address.empty() || endpoint->port == 0)) {
         std::abort();
     }

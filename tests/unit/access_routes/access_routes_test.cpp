@@ -11,7 +11,7 @@
 #include "coordinator/admin/admin_route.hpp"
 #include "coordinator/admin/temporary_folder.hpp"
 #include "coordinator/admin/tokens/named_tokens.hpp"
-#include "coordinator/cli/client/coordinator_client.hpp"
+#include "coordinator/host/client/coordinator_client.hpp"
 #include "tests/unit/cli/fake_agents.hpp"
 #include "tests/unit/coordinator_agents/fake_cluster.hpp"
 
@@ -326,11 +326,11 @@ TEST_F(AccessRoutes, TheCliPrefersItsStoredTokenAndNeverFallsBack) {
     ASSERT_TRUE(write_file_durably(folder.coordinator_identity(),
                                    R"({"cluster":"demo","address":"127.250.0.1"})"));
     ASSERT_TRUE(write_file_durably(folder.coordinator_token(), "operator:default\n"));
-    const auto token = [&] { return cli::find_coordinator(folder).value().token; };
+    const auto token = [&] { return find_coordinator(folder).value().token; };
     EXPECT_EQ(token(), "default");
-    ASSERT_TRUE(write_file_durably(cli::cli_token_file(folder), "ballast_0123456789abcdef\n"));
+    ASSERT_TRUE(write_file_durably(cli_token_file(folder), "ballast_0123456789abcdef\n"));
     EXPECT_EQ(token(), "ballast_0123456789abcdef");
-    ASSERT_TRUE(write_file_durably(cli::cli_token_file(folder), "this is\nnot a token at all\n"));
+    ASSERT_TRUE(write_file_durably(cli_token_file(folder), "this is\nnot a token at all\n"));
     EXPECT_EQ(token(), "");
 }
 

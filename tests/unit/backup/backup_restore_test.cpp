@@ -4,9 +4,9 @@
 #include <json/value.h>
 
 #include "common/base/json.hpp"
-#include "coordinator/cli/backup/restore.hpp"
-#include "coordinator/cli/backup/snapshot.hpp"
-#include "coordinator/cli/backup/stored_journal.hpp"
+#include "coordinator/host/restore/restore.hpp"
+#include "coordinator/host/restore/snapshot.hpp"
+#include "coordinator/host/restore/stored_journal.hpp"
 #include "coordinator/operations/moved_journal.hpp"
 #include "coordinator/pki/authorities.hpp"
 #include "coordinator/pki/certificates.hpp"

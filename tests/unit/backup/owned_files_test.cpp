@@ -4,7 +4,7 @@
 #include <json/value.h>
 
 #include "common/base/json.hpp"
-#include "coordinator/cli/install/bundle_secrets.hpp"
+#include "coordinator/host/install/bundle_secrets.hpp"
 #include "coordinator/operations/moved_journal.hpp"
 #include "coordinator/pki/authorities.hpp"
 #include "coordinator/pki/certificates.hpp"

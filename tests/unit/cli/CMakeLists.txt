@@ -4,13 +4,12 @@ ballast_test(cli_args_test
   DEPS ballast_cli)
 target_compile_definitions(cli_args_test PRIVATE BALLAST_REPOSITORY="${PROJECT_SOURCE_DIR}")
 ballast_test(cli_output_test
-  SOURCES answer_test.cpp cluster_status_test.cpp display_width_test.cpp events_test.cpp log_line_test.cpp
-          logs_test.cpp node_unit_test.cpp offline_logs_test.cpp status_output_test.cpp
+  SOURCES answer_test.cpp cluster_status_test.cpp events_test.cpp log_line_test.cpp
+          logs_test.cpp offline_logs_test.cpp status_output_test.cpp
           table_test.cpp terminal_test.cpp
   DEPS ballast_cli yaml-cpp jsoncpp_lib)
 ballast_test(cli_node_test
-  SOURCES agent_upgrade_test.cpp node_page_test.cpp lost_replicas_test.cpp orders_test.cpp
-          unclean_election_test.cpp
+  SOURCES agent_upgrade_test.cpp node_page_test.cpp orders_test.cpp
   DEPS ballast_cli)
 ballast_test(cli_overview_test
   SOURCES overview_pages_test.cpp top_clients_test.cpp
@@ -22,12 +21,11 @@ ballast_test(cli_contexts_test
   SOURCES contexts_test.cpp pod_files_test.cpp
   DEPS ballast_cli)
 ballast_test(cli_groups_test
-  SOURCES ../coordinator_agents/fake_cluster.cpp group_reader_test.cpp groups_test.cpp
+  SOURCES ../coordinator_agents/fake_cluster.cpp groups_test.cpp
           kafka_faults_test.cpp
   DEPS ballast_cli)
 ballast_test(cli_topics_test
-  SOURCES ../coordinator_agents/fake_cluster.cpp topics_test.cpp record_scan_test.cpp truncation_test.cpp
-          record_ages_test.cpp
+  SOURCES ../coordinator_agents/fake_cluster.cpp topics_test.cpp
   DEPS ballast_cli)
 ballast_test(cli_jvm_test
   SOURCES jvm_pages_test.cpp
@@ -35,14 +33,8 @@ ballast_test(cli_jvm_test
 ballast_test(cli_loggers_test
   SOURCES log_level_words_test.cpp
   DEPS ballast_cli)
-ballast_test(cli_support_test
-  SOURCES secret_mask_test.cpp support_test.cpp
-  DEPS ballast_cli)
-ballast_test(cli_agents_test
-  SOURCES agents_test.cpp
-  DEPS ballast_cli)
 ballast_test(cli_commands_test
-  SOURCES acl_uses_test.cpp acl_words_test.cpp client_config_test.cpp import_plan_test.cpp internal_topics_test.cpp served_certificates_test.cpp commands_test.cpp document_edit_test.cpp program_test.cpp quota_words_test.cpp deadline_test.cpp reassignment_file_test.cpp revision_text_test.cpp several_nodes_test.cpp
+  SOURCES acl_uses_test.cpp import_plan_test.cpp commands_test.cpp document_edit_test.cpp program_test.cpp deadline_test.cpp reassignment_file_test.cpp several_nodes_test.cpp
           confirmed_rollback_test.cpp structured_output_test.cpp
   DEPS ballast_cli)
 add_dependencies(cli_commands_test ballast ballast-agent)

@@ -1,4 +1,4 @@
-#include "coordinator/cli/config/broker_import.hpp"
+#include "coordinator/import/broker_import.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,7 +1,7 @@
 // `ballast config import` never changes the meaning of a file without saying so.
 #include <gmock/gmock.h>
 
-#include "coordinator/cli/config/properties_file.hpp"
+#include "coordinator/import/properties_file.hpp"
 
 namespace ballast::cli {
 namespace {

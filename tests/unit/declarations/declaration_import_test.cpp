@@ -1,4 +1,4 @@
-#include "coordinator/cli/config/declaration_import.hpp"
+#include "coordinator/import/declaration_import.hpp"
 
 #include <gmock/gmock.h>
 

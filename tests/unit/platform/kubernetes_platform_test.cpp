@@ -1,7 +1,7 @@
 #include <gmock/gmock.h>
 
-#include "coordinator/cli/client/coordinator_client.hpp"
 #include "coordinator/coordinator_identity.hpp"
+#include "coordinator/host/client/coordinator_client.hpp"
 #include "coordinator/state/declarations_file.hpp"
 #include "coordinator/state/helm_release.hpp"
 #include "coordinator/store/kept_inventories.hpp"
@@ -282,7 +282,7 @@ TEST_F(KubernetesPlatformTest, MakesTheFolderThatCommandsKnow) {
     ASSERT_TRUE(identity) << identity.error().message;
     EXPECT_EQ(identity->address, "demo-coordinator.default.svc");
     EXPECT_EQ(identity->nodes.size(), 2U);
-    const auto coordinator = cli::find_coordinator(folder_);
+    const auto coordinator = find_coordinator(folder_);
     ASSERT_TRUE(coordinator) << coordinator.error().message;
     EXPECT_EQ(coordinator->endpoint.address, "127.0.0.1");
 

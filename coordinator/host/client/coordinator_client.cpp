@@ -1,0 +1,274 @@
+#include "coordinator/host/client/coordinator_client.hpp"
+
+#include <fmt/format.h>
+#include <sys/stat.h>
+
+#include <boost/asio/co_spawn.hpp>
+#include <boost/asio/io_context.hpp>
+#include <cerrno>
+#include <utility>
+
+#include <algorithm>
+#include "common/agent_api/at_once.hpp"
+#include "common/base/files.hpp"
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
+#include "common/cluster/ports.hpp"
+#include "common/http/envelope.hpp"
+#include "common/net/address.hpp"
+#include "common/net/run_here.hpp"
+#include "coordinator/admin/agents.hpp"
+#include "coordinator/admin/tokens/named_tokens.hpp"
+#include "coordinator/host/client/clean_stop.hpp"
+#include "coordinator/platform/hosts/joined_hosts.hpp"
+#include "coordinator/platform/local/coordinator_process.hpp"
+#include "coordinator/state/helm_release.hpp"
+
+namespace ballast {
+namespace {
+
+// Of the first line of ROLE:TOKEN.
+Result<std::string> read_token(const std::filesystem::path& file) {
+    TRY(const auto text, read_file(file));
+    const auto line = trim(std::string_view(text).substr(0, text.find('\n')));
+    const auto colon = line.find(':');
+    if (colon == std::string_view::npos || colon + 1 == line.size()) {
+        return fail(ErrorKind::invalid,
+                    fmt::format("{}: the first line must be ROLE:TOKEN", file.string()));
+    }
+    return std::string(line.substr(colon + 1));
+}
+
+// A damaged file gives an empty token, which the coordinator rejects. An error here would make
+// commands bypass the coordinator, and the default token would record them under another name.
+void prefer_named_token(const ClusterFolder& folder, Coordinator& coordinator) {
+    const auto text = read_file(cli_token_file(folder));
+    if (!text && text.error().kind == ErrorKind::not_found) {
+        return;
+    }
+    coordinator.has_named_token = true;
+    coordinator.token = text && is_token_text(trim(*text)) ? trim(*text) : std::string_view();
+}
+
+Error explain_response(const http::Response& response, const Coordinator& coordinator) {
+    auto error = http::to_error(response, "\n  ");
+    if (!coordinator.has_named_token || (response.status != 401 && response.status != 403)) {
+        return error;
+    }
+    error.message = fmt::format(
+        "{}; run `ballast token use --file FILE` with another token, or `ballast token use "
+        "--reset` to return to the default token",
+        response.status == 401
+            ? "the coordinator does not accept the token that `ballast token use` stored, because "
+              "it was revoked or its file cannot be read"
+            : "the token that `ballast token use` stored does not allow this: " + error.message);
+    return error;
+}
+
+// The agents know where the coordinator runs. Returns it if that is another host by now.
+Result<Coordinator> find_moved(const Coordinator& asked) {
+    const auto& folder = asked.folder;
+    TRY(const auto nodes, read_nodes(folder));
+    auto newest = load_placement(folder.root);
+    for (const auto& report : agent_api::ask_nodes(agents_with(asked.context), nodes)) {
+        newest =
+            std::ranges::max(newest, parse_placement(report ? report->placement.value_or("") : ""),
+                             {}, &CoordinatorPlacement::number);
+    }
+    if (newest.number == 0 || newest.address == asked.endpoint.address) {
+        return fail(ErrorKind::not_found, "the coordinator has not moved");
+    }
+    TRY_VOID(store_placement(folder.root, newest));
+    TRY_VOID(point_to_coordinator(folder, newest.address));
+    TRY_VOID(write_coordinator(folder, asked.cluster, newest.address, nodes));
+    return find_coordinator(folder);
+}
+
+bool says_replaced(const http::Response& response, const std::string& target) {
+    return response.status >= 400
+               ? http::to_error(response).code == kCoordinatorReplaced
+               : target == "/v1/health" &&
+                     response.body.contains(fmt::format("\"{}\"", kCoordinatorReplaced));
+}
+
+Error explain(Error error, const Coordinator& coordinator) {
+    if (error.code == "TLS_FAILED") {
+        error.message = fmt::format(
+            "this workstation and the coordinator of {0} do not trust each other ({1}). If the CA "
+            "was rotated, run `ballast context export FILE` on a workstation that works, and "
+            "`ballast context add {0} --archive FILE` here",
+            coordinator.cluster, error.message);
+        return error;
+    }
+    const bool silent = error.kind == ErrorKind::unreachable || error.kind == ErrorKind::timed_out;
+    if (silent && error.code != kStrangerListens) {
+        error.kind = ErrorKind::unreachable;
+        error.message = fmt::format("the coordinator of {0} does not answer ({1}); {2}",
+                                    coordinator.cluster, error.message, how_to_start(coordinator));
+    }
+    return error;
+}
+
+}  // namespace
+
+std::string how_to_start(const Coordinator& coordinator) {
+    const auto& name = coordinator.cluster;
+    switch (coordinator.deployment) {
+        case Deployment::hosts:
+            return fmt::format(
+                "on its host, run `systemctl status ballast-{}-coordinator`; if that host is lost, "
+                "run `ballast restore FILE --take-over` on another one",
+                name);
+        case Deployment::kubernetes:
+            return "check its pod with `kubectl logs`";
+        case Deployment::attached:
+            return fmt::format("`ballast attach {}` starts it", name);
+        case Deployment::local:
+            break;
+    }
+    return fmt::format("`ballast up --name {}` starts it", name);
+}
+
+std::string url_of(const Coordinator& coordinator) {
+    return (coordinator.context ? "https://" : "http://") +
+           with_port(coordinator.endpoint.address, coordinator.endpoint.port);
+}
+
+bool was_not_asked(const Error& error) {
+    return error.code == "CONNECTION_REFUSED" || error.code == kClusterStopped ||
+           error.code == kStrangerListens;
+}
+
+Result<Coordinator> find_coordinator(const ClusterFolder& folder) {
+    const auto file = folder.coordinator_identity();
+    const auto text = read_file(file);
+    if (!text && text.error().kind == ErrorKind::not_found) {
+        return fail(ErrorKind::not_found,
+                    "the cluster has no coordinator yet; `ballast up` creates and starts it");
+    }
+    if (!text) {
+        return std::unexpected(text.error());
+    }
+    Coordinator coordinator;
+    std::string address;
+    const auto read = [&]() -> Result<void> {
+        TRY(const auto identity, parse_json(*text));
+        const JsonView view(identity);
+        TRY(coordinator.cluster, view.string("cluster"));
+        TRY(address, view.string("address"));
+        coordinator.endpoint.address = loopback_of(address);
+        return {};
+    };
+    if (auto done = read(); !done) {
+        return std::unexpected(in_context(std::move(done).error(), file.string()));
+    }
+    coordinator.endpoint.port = ports::kCoordinator;
+    const auto site = site_of(folder);
+    coordinator.deployment = site.deployment;
+    if (site.is_workstation) {
+        coordinator.endpoint = {.address = address, .port = ports::kCoordinatorTls};
+        TRY(coordinator.context, operator_context(folder));
+        coordinator.folder = folder;
+    }
+
+    // The coordinator takes no token file but its own user's, or root's.
+    const auto token = folder.coordinator_token();
+    TRY(coordinator.token, read_token(token));
+    struct stat status{};
+    if (::stat(token.c_str(), &status) != 0) {
+        return std::unexpected(system_error("cannot access " + token.string(), errno));
+    }
+    coordinator.owner = status.st_uid;
+    prefer_named_token(folder, coordinator);
+    coordinator.stopped = clean_stop_of(folder);
+    return coordinator;
+}
+
+Result<void> check_listener(const Coordinator& coordinator,
+                            const std::optional<Listener>& listener) {
+    if (!listener) {
+        return fail(ErrorKind::unreachable, "no process is listening on its port");
+    }
+    if (listener->belongs_to(coordinator.owner)) {
+        return {};
+    }
+    return fail(
+        ErrorKind::unreachable,
+        fmt::format("a process of user {} is listening on {}:{}, the address of the coordinator of "
+                    "{}, so no request was sent. Find the process with `ss -ltnp` as root and stop "
+                    "it, then run `ballast up --name {}` to start the coordinator",
+                    listener->uid, coordinator.endpoint.address, coordinator.endpoint.port,
+                    coordinator.cluster, coordinator.cluster),
+        kStrangerListens);
+}
+
+// A certificate says who a coordinator elsewhere is; here its listener's owner does.
+Result<void> check_is_there(const Coordinator& coordinator) {
+    if (coordinator.context) {
+        return {};
+    }
+    const auto listener = listener_at(coordinator.endpoint.address, coordinator.endpoint.port);
+    if (listener && !*listener && !coordinator.stopped.empty()) {
+        return fail(ErrorKind::unreachable, stopped_words(coordinator.cluster, coordinator.stopped),
+                    kClusterStopped);
+    }
+    return listener ? check_listener(coordinator, *listener) : std::unexpected(listener.error());
+}
+
+Result<Json::Value> ask_coordinator(const Coordinator& coordinator, http::ClientRequest request,
+                                    std::chrono::milliseconds limit) {
+    if (const auto checked = check_is_there(coordinator); !checked) {
+        if (checked.error().code == kClusterStopped) {
+            return std::unexpected(checked.error());
+        }
+        return std::unexpected(explain(checked.error(), coordinator));
+    }
+    request.headers.emplace_back("Authorization", "Bearer " + coordinator.token);
+    auto response =
+        run_here(http::request(coordinator.endpoint, coordinator.context, request, limit));
+    // A replaced coordinator has changed nothing, so the request can be repeated.
+    if (coordinator.context && !coordinator.folder.root.empty() &&
+        (!response || says_replaced(*response, request.target))) {
+        if (const auto moved = find_moved(coordinator)) {
+            response = run_here(http::request(moved->endpoint, moved->context, request, limit));
+        }
+    }
+    if (!response) {
+        return std::unexpected(explain(std::move(response).error(), coordinator));
+    }
+    if (response->status >= 400) {
+        return std::unexpected(explain_response(*response, coordinator));
+    }
+    return parse_json(response->body, {.bytes = response->body.size()});  // the client bounds it
+}
+
+Result<void> check_coordinator_responds(const Result<Coordinator>& found) {
+    constexpr std::chrono::seconds kResponds{2};
+    if (!found) {
+        return std::unexpected(found.error());
+    }
+    TRY_VOID(ask_coordinator(*found, {.target = "/healthz"}, kResponds));
+    return {};
+}
+
+Error outdated_coordinator() {
+    return {
+        ErrorKind::refused,
+        "the coordinator is older than this CLI and cannot do this; install the new package on its "
+        "host, and run `ballast update` there",
+        kCoordinatorOutdated};
+}
+
+Result<std::string> read_offered_token(const std::string& file) {
+    constexpr std::size_t kLargestTokenFile = 4096;
+    TRY(const auto text, read_file(file == "-" ? "/dev/stdin" : file, kLargestTokenFile));
+    if (!is_token_text(trim(text))) {
+        return fail(ErrorKind::invalid,
+                    fmt::format("{} must contain only the secret that `ballast token create` "
+                                "printed",
+                                file == "-" ? "standard input" : file));
+    }
+    return std::string(trim(text));
+}
+
+}  // namespace ballast

@@ -1,0 +1,52 @@
+#include "coordinator/host/restore/restored_credentials.hpp"
+
+#include <fmt/format.h>
+#include <algorithm>
+#include "common/base/text.hpp"
+#include "coordinator/admin/tokens/named_tokens.hpp"
+#include "coordinator/pki/authorities.hpp"
+
+namespace ballast {
+
+std::vector<std::string> credential_notes(StateFiles before, StateFiles after) {
+    const auto tokens_in = [](StateFiles& files) {
+        return parse_named_tokens(files["pki/tokens.json"]).value_or(std::vector<NamedToken>());
+    };
+    const auto known = tokens_in(before);
+    std::vector<std::string> tokens;
+    for (const auto& token : tokens_in(after)) {
+        if (std::ranges::count(known, token.digest, &NamedToken::digest) == 0) {
+            tokens.push_back(token.name);
+        }
+    }
+    const auto trusted_before = certificates_in(before["pki/ca.crt"]);
+    const auto trusted_after = certificates_in(after["pki/ca.crt"]);
+    std::vector<std::string> untrusted;
+    std::vector<std::string> revived;
+    for (const auto& [path, content] : after) {
+        if (!path.starts_with("users/") || !path.ends_with("/client.crt")) {
+            continue;
+        }
+        if (!is_of_any(content, trusted_after)) {
+            untrusted.emplace_back(split(path, '/')[1]);
+        } else if (!trusted_before.empty() && !is_of_any(content, trusted_before)) {
+            revived.emplace_back(split(path, '/')[1]);
+        }
+    }
+    std::vector<std::string> notes;
+    const auto add = [&](const char* what, const std::vector<std::string>& names,
+                         const char* advice) {
+        if (!names.empty()) {
+            notes.push_back(fmt::format("{}: {}; {}", what, join(names, ", "), advice));
+        }
+    };
+    add("these API tokens become valid again", tokens,
+        "if you revoked one after the backup, run `ballast token revoke NAME`");
+    add("these users have a certificate of a CA that the cluster does not trust", untrusted,
+        "run `ballast user rotate NAME`");
+    add("these users' certificates of a removed CA become valid again", revived,
+        "rotate the CA to revoke them");
+    return notes;
+}
+
+}  // namespace ballast
