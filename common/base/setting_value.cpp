@@ -51,6 +51,9 @@ std::string canonical_setting(std::string_view value) {
 
 std::string in_kafka_units(std::string_view key, const std::string& value) {
     auto text = trim(value);
+    if (text.empty() || is_digit(text.back())) {
+        return value;
+    }
     if (key.ends_with(".ms")) {
         const auto duration = parse_duration(text);
         return duration ? std::to_string(duration->count()) : value;
