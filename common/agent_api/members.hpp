@@ -15,6 +15,8 @@
 
 #include "common/base/clock.hpp"
 #include "common/base/json.hpp"
+#include "common/base/json_null.hpp"
+#include "common/base/json_range.hpp"
 
 namespace ballast::agent_api {
 
@@ -115,17 +117,14 @@ class MemberReader {
         }
     }
     void within(const char* name, int& value, int least, int most) {
-        const auto& number = json_[name];
-        if (number.isInt() && number.asInt() >= least && number.asInt() <= most) {
-            value = number.asInt();
+        if (const auto number = integer_within(json_[name], least, most)) {
+            value = *number;
         } else if (result_) {
             result_ = fail(ErrorKind::invalid,
                            fmt::format("/{}: must be an integer from {} to {}", name, least, most));
         }
     }
-    void note_null(const char* name, bool& is_null) const {
-        is_null = json_.isMember(name) && json_[name].isNull();
-    }
+    void note_null(const char* name, bool& is_null) const { is_null = is_null_member(json_, name); }
     void with_millis(const char* name, WallTime& time) { (*this)(name, time); }
     // "0x5000000a2": JSON's numbers hold 53 bits.
     void as_hex(const char* name, std::uint64_t& value) {

@@ -7,6 +7,7 @@
 
 #include "common/base/json.hpp"
 #include "common/base/json_null.hpp"
+#include "common/base/json_range.hpp"
 #include "common/base/units.hpp"
 #include "common/http/envelope.hpp"
 #include "coordinator/api/api_row.hpp"

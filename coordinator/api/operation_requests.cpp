@@ -7,6 +7,7 @@
 #include <limits>
 
 #include "common/base/json.hpp"
+#include "common/base/json_range.hpp"
 #include "common/base/text.hpp"
 #include "common/base/utf8.hpp"
 #include "common/http/envelope.hpp"

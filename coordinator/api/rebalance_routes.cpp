@@ -13,6 +13,7 @@
 #include <utility>
 
 #include "common/base/json.hpp"
+#include "common/base/json_range.hpp"
 #include "common/http/envelope.hpp"
 #include "coordinator/api/answers.hpp"
 #include "coordinator/api/api_row.hpp"

@@ -8,6 +8,7 @@
 
 #include "common/base/json.hpp"
 #include "common/base/json_null.hpp"
+#include "common/base/json_range.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -48,13 +49,6 @@ Result<int> read_spare(const Json::Value& root) {
 }
 
 }  // namespace
-
-std::optional<int> integer_within(const Json::Value& value, int least, int most) {
-    if (!value.isNumeric() || !value.isInt() || value.asInt() < least || value.asInt() > most) {
-        return std::nullopt;
-    }
-    return value.asInt();
-}
 
 Result<RollOptions> read_roll_options(const Json::Value& object) {
     const JsonView view(object);

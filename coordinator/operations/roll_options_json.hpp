@@ -16,9 +16,6 @@ constexpr int kMostParallel = 1000;
 constexpr int kMostSpare = 100;
 constexpr std::size_t kMostNodes = 2000;
 
-// To JSON Schema 2.0 is an integer, too. Empty where it is none, or not within these.
-std::optional<int> integer_within(const Json::Value& value, int least, int most);
-
 // Of an object that may have more members than these; each may be missing, none may be null.
 // Errors: invalid, with the member's pointer.
 Result<RollOptions> read_roll_options(const Json::Value& object);

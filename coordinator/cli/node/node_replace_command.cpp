@@ -29,7 +29,6 @@ namespace ballast::cli {
 namespace {
 
 struct NodeReplacement {
-    std::string node;
     contract::ReplaceNode request;
     bool yes = false;  // do not ask for the cluster's name
     bool is_preview = false;
@@ -57,7 +56,8 @@ int review_replacement(const NodeReplacement& replacement, const std::string& cl
     if (details.loss) {
         print_warning(terminal, *details.loss);
     } else if (loses_records) {
-        terminal.write_error(fmt::format("{} was the last in-sync replica of\n{}", replacement.node,
+        terminal.write_error(fmt::format("{} was the last in-sync replica of\n{}",
+                                         replacement.request.node,
                                          details.partitions.value_or("")));
     }
     if (!checked) {
@@ -66,7 +66,7 @@ int review_replacement(const NodeReplacement& replacement, const std::string& cl
     if (replacement.is_preview) {
         terminal.result()["dry_run"] = true;
         terminal.write(fmt::format("dry run: {} can be replaced, and nothing was changed\n",
-                                   replacement.node));
+                                   replacement.request.node));
     } else if (loses_records && !replacement.yes &&
                !terminal.confirm("These records will be lost permanently.", cluster)) {
         return report_error(
@@ -78,7 +78,7 @@ int review_replacement(const NodeReplacement& replacement, const std::string& cl
 
 Result<agent_api::NodeReport> ask_replaced_broker(const NodeReplacement& replacement) {
     TRY(const auto cluster, direct_cluster(replacement.choice));
-    TRY(const auto nodes, choose_nodes(cluster.nodes, {replacement.node}));
+    TRY(const auto nodes, choose_nodes(cluster.nodes, {replacement.request.node}));
     return agent_api::ask_nodes(cluster.agents, nodes).front();
 }
 
@@ -94,7 +94,7 @@ bool is_stopped_on_a_host(const NodeReplacement& replacement, const Json::Value&
 // Adds the broker's state to the result.
 void record_replaced_broker(const NodeReplacement& replacement, bool is_done) {
     auto& terminal = replacement.terminal;
-    NodeResult result{.name = replacement.node, .state = "SERVING", .message = "running"};
+    NodeResult result{.name = replacement.request.node, .state = "SERVING", .message = "running"};
     if (is_done) {
         terminal.write(
             progress_line(terminal, result.name, Colour::green, result.state, result.message) +
@@ -145,7 +145,7 @@ std::optional<int> replace_through_coordinator(const NodeReplacement& replacemen
     const auto body = [&] { return contract::request_body(request, replacement.reason); };
     if (const auto earlier = unfinished_operation(body(), choice);
         !replacement.is_preview && may_resume(earlier, request)) {
-        terminal.result()["node"] = replacement.node;
+        terminal.result()["node"] = replacement.request.node;
         terminal.result()["data_loss"] = has_accepted_loss(earlier["goal"]);
     } else {
         const auto plan = plan_staged(body(), choice);
@@ -195,7 +195,7 @@ Result<void> run_replacement_stages(const NodeReplacement& replacement,
     InterruptWait interrupts;
     while (acts(operation.state)) {
         if (deadline.has_expired()) {
-            return std::unexpected(timeout_error(deadline, replacement.node, kRunAgain));
+            return std::unexpected(timeout_error(deadline, replacement.request.node, kRunAgain));
         }
         if (interrupts.wait(kStep)) {
             return fail(ErrorKind::io, fmt::format("interrupted while waiting; {}", kRunAgain));
@@ -253,7 +253,7 @@ Result<int> replace_directly(const NodeReplacement& replacement) {
     // Only a coordinator changes the voters. An older one can, and so can one that is back by now.
     Json::Value vote;
     vote["kind"] = "add-votes";
-    vote["nodes"].append(replacement.node);
+    vote["nodes"].append(replacement.request.node);
     vote["progress_deadline_seconds"] = 300;
     const auto waiting = replacement.waiting();
     // A coordinator that has just started gets a minute to learn the cluster's state.
@@ -275,7 +275,6 @@ int run_node_replace(const Reader& read, const ClusterChoice& choice, Terminal& 
         return checked ? kExitDone : report_error(terminal, checked.error());
     }
     NodeReplacement replacement{
-        .node = read.argument(),
         .request = {.node = read.argument(),
                     .accept_loss = read.flag("accept-loss"),
                     .also_lost = read.texts("also-lost")},

@@ -62,15 +62,15 @@ struct ChosenOperation {
     std::string id;
 };
 
-Result<ChosenOperation> chosen_operation(const Reader& read, const ClusterChoice& choice) {
-    TRY(auto coordinator, coordinator_of(choice));
+Result<ChosenOperation> chosen_operation(const Reader& read, Result<Coordinator> found) {
+    TRY(auto coordinator, std::move(found));
     TRY(auto id, find_id(coordinator, read.all_arguments().empty() ? "" : read.argument()));
     return ChosenOperation{std::move(coordinator), std::move(id)};
 }
 
 int print_operation(Page page, const Reader& read, const ClusterChoice& choice,
                     Terminal& terminal) {
-    const auto chosen = chosen_operation(read, choice);
+    const auto chosen = chosen_operation(read, coordinator_of(choice));
     const auto operation =
         chosen ? ask_coordinator(chosen->coordinator, {.target = "/v1/operations/" + chosen->id})
                : std::unexpected(chosen.error());
@@ -90,8 +90,8 @@ Result<Json::Value> post_verb(const ChosenOperation& chosen, std::string_view ve
 }
 
 Result<Json::Value> request_steering(std::string_view verb, const Reader& read,
-                                     const ClusterChoice& choice, Terminal& terminal) {
-    TRY(const auto chosen, chosen_operation(read, choice));
+                                     const Coordinator& server, Terminal& terminal) {
+    TRY(const auto chosen, chosen_operation(read, server));
     TRY(auto operation, post_verb(chosen, verb));
     if (verb == "pause" && operation["state"] == "PAUSING" && operation.isMember("moves")) {
         terminal.write_error(
@@ -114,7 +114,9 @@ int steer(std::string_view verb, std::string_view wanted_state, const Reader& re
          .format = read.output(),
          .wanted_state = wanted_state,
          .begin =
-             [&](const Coordinator&) { return request_steering(verb, read, choice, terminal); },
+             [&](const Coordinator& server) {
+                 return request_steering(verb, read, server, terminal);
+             },
          .report_failure = [&](const Error& error) { return report_error(terminal, error); }},
         choice, terminal);
 }
@@ -130,7 +132,7 @@ int run_operations_list(const Reader& read, const ClusterChoice& choice, Termina
 
 int run_operations_watch(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto deadline = read_deadline(read);
-    const auto chosen = chosen_operation(read, choice);
+    const auto chosen = chosen_operation(read, coordinator_of(choice));
     return chosen ? show_operation(chosen->coordinator, chosen->id, read.output(),
                                    Told::each_change, deadline, terminal)
                   : report_error(terminal, chosen.error());
@@ -157,8 +159,8 @@ int run_operations_cancel(const Reader& read, const ClusterChoice& choice, Termi
 }
 
 int run_operations_rollback(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto begin = [&](const Coordinator&) -> Result<Json::Value> {
-        TRY(const auto chosen, chosen_operation(read, choice));
+    const auto begin = [&](const Coordinator& server) -> Result<Json::Value> {
+        TRY(const auto chosen, chosen_operation(read, server));
         const auto post = [&](Json::Value body) {
             // An older coordinator refuses these members.
             if (const auto reason = read.text("reason")) {

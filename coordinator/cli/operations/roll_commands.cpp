@@ -42,10 +42,7 @@ Json::Value plan_request(const PlanRollOptions& options) {
     Json::Value request;
     request["kind"] = "roll";
     request["role"] = options.role;
-    request["nodes"] = Json::arrayValue;
-    for (const auto& node : options.nodes) {
-        request["nodes"].append(node);
-    }
+    request["nodes"] = text_array(options.nodes);
     request["max_parallel"] =
         options.max_parallel ? Json::Value(*options.max_parallel) : Json::Value("auto");
     request["spare"] = options.spare;

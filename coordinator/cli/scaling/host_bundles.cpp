@@ -12,6 +12,12 @@
 
 namespace ballast::cli {
 
+OptionSpec archives_option() {
+    return {.name = "archives",
+            .value = value(ValueKind::folder, "DIR"),
+            .help = "For a cluster on several hosts: the directory for the host bundles"};
+}
+
 OptionSpec on_host_option() {
     return {.name = "on",
             .value = value(ValueKind::text, "NODE=HOST"),

@@ -20,6 +20,7 @@ struct Placement {
     std::filesystem::path archives;  // the directory for bundles; empty: the current one
     std::vector<std::string> on;     // NODE=HOST, for hosts that have joined
 };
+OptionSpec archives_option();
 OptionSpec on_host_option();
 Placement read_placement(const Reader& read);
 

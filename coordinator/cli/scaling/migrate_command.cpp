@@ -246,9 +246,7 @@ std::vector<OptionSpec> migrate_options() {
     return {{.name = "hosts",
              .value = value(ValueKind::file, "FILE"),
              .help = "For a cluster on several hosts: an updated hosts.yaml"},
-            {.name = "archives",
-             .value = value(ValueKind::folder, "DIR"),
-             .help = "For a cluster on several hosts: the directory for the host bundles"},
+            archives_option(),
             on_host_option(),
             result_output()};
 }

@@ -289,9 +289,7 @@ CommandSpec scale_spec() {
              {.name = "hosts",
               .value = value(ValueKind::file, "FILE"),
               .help = "For a cluster on several hosts: a hosts.yaml that includes the new nodes"},
-             {.name = "archives",
-              .value = value(ValueKind::folder, "DIR"),
-              .help = "For a cluster on several hosts: the directory for the host bundles"},
+             archives_option(),
              on_host_option(),
              output({"text", "json", "yaml"})},
         .operation =
