@@ -185,7 +185,7 @@ TEST_F(Controllers, OnOwnNodesComeAndGoBesideClients) {
             split(quorum, '\n'), [](std::string_view line) { return line.contains("Follower"); });
         EXPECT_EQ(followers, count - 1) << quorum;
     }
-    expect_unnoticed(clients->finish());
+    expect_unnoticed(clients->finish(), kWaitForHandover);
 }
 
 TEST_F(Controllers, OnOwnNodesOutliveAFullDisk) {
@@ -216,7 +216,7 @@ TEST_F(Controllers, OnOwnNodesOutliveAFullDisk) {
     disk->make_room();
     EXPECT_TRUE(faults().ready(node));
     expect_well();
-    expect_unnoticed(clients->finish());
+    expect_unnoticed(clients->finish(), kWaitForHandover);
 }
 
 }  // namespace

@@ -71,7 +71,7 @@ TEST_F(Upgrade, HasAWayBackUntilItIsFinalAndClientsGoOn) {
     EXPECT_EQ(back.exit_code, 4) << back.out;
     EXPECT_THAT(back.out, HasSubstr("cannot be rolled back"));
 
-    expect_unnoticed((*load)->finish());
+    expect_unnoticed((*load)->finish(), kWaitForHandover);
     EXPECT_TRUE(faults().lost().empty());
 }
 

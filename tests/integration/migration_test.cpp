@@ -57,12 +57,12 @@ class Migration : public RollFixture<Migration> {
     }
 
     // With clients that write and read all the time.
-    void unnoticed(const std::function<void()>& work) const {
+    void unnoticed(Seconds longest_wait, const std::function<void()>& work) const {
         const auto judge = start_judge(80);
         ASSERT_TRUE(judge);
         judge->disturb();
         work();
-        expect_unnoticed(judge->finish());
+        expect_unnoticed(judge->finish(), longest_wait);
     }
 
     static void expect_all_there() {
@@ -156,7 +156,7 @@ class Migration : public RollFixture<Migration> {
 };
 
 TEST_F(Migration, GoesBackBeforeTheCopy) {
-    unnoticed([&] {
+    unnoticed(kWaitForHandover, [&] {
         cancel_when(
             [] { EXPECT_TRUE(eventually([] { return state() == "RUNNING"; }, Seconds{120})); });
         revert();
@@ -166,14 +166,14 @@ TEST_F(Migration, GoesBackBeforeTheCopy) {
 }
 
 TEST_F(Migration, GoesBackAfterTheCopy) {
-    unnoticed([&] {
+    unnoticed(kWaitForHandover, [&] {
         cancel_when([&] { await_starts(brokers, "both", 3); });
         revert();
     });
 }
 
 TEST_F(Migration, GoesBackWithWhatChangedSinceBrokersLeft) {
-    unnoticed([&] {
+    unnoticed(kWaitAfterCrash, [&] {
         run({"migrate", "kraft"});
         EXPECT_TRUE(cluster().create_topic("meanwhile"));
         let_elections_fail();
@@ -189,7 +189,7 @@ TEST_F(Migration, GoesBackWithWhatChangedSinceBrokersLeft) {
 }
 
 TEST_F(Migration, ClientsDoNotNoticeItAndItsEndIsForGood) {
-    unnoticed([] {
+    unnoticed(kWaitForHandover, [] {
         migrate();
         run({"migrate", "finalize", "--yes"});
     });
@@ -198,7 +198,7 @@ TEST_F(Migration, ClientsDoNotNoticeItAndItsEndIsForGood) {
 
 // In a run of its own: it needs a cluster that has ZooKeeper still.
 TEST_F(Migration, OutlivesKillsInEachPhaseAndGoesOnToKafka4) {
-    unnoticed([&] {
+    unnoticed(kWaitAfterCrash, [&] {
         auto forward = std::async(std::launch::async, migrate);
         for (const auto* const from : {"both", "controllers"}) {
             await_starts(brokers, from);
@@ -212,7 +212,7 @@ TEST_F(Migration, OutlivesKillsInEachPhaseAndGoesOnToKafka4) {
         kill_coordinator_and_leader();
     });
     expect_finalized();
-    unnoticed([] {
+    unnoticed(kWaitForHandover, [] {
         EXPECT_THAT(run({"upgrade", "--to", "4.0.2", "--wait"}), HasSubstr("older than Kafka 2.1"));
         EXPECT_THAT(run({"upgrade", "finalize"}), HasSubstr("metadata.version: 21 -> 25"));
         run({"upgrade", "--to", "4.4.0", "--wait"});

@@ -101,7 +101,7 @@ TEST_F(Scale, OutAndInIsNotNoticedByClients) {
                     Not(HasSubstr("1")));
     }
     EXPECT_TRUE(eventually([] { return run("health", {}).exit_code == 0; }, Seconds{60}));
-    expect_unnoticed(clients->finish());
+    expect_unnoticed(clients->finish(), kWaitForHandover);
 }
 
 TEST_F(Scale, ZooKeeperServersComeAndGoBesideClients) {
@@ -129,7 +129,7 @@ TEST_F(Scale, ZooKeeperServersComeAndGoBesideClients) {
     EXPECT_TRUE(cluster().create_topic("later", {"--partitions", "1"}));
     EXPECT_EQ(run("node", {"start", "zookeeper-1"}).exit_code, 0);
     EXPECT_TRUE(eventually([] { return run("health", {}).exit_code == 0; }, Seconds{60}));
-    expect_unnoticed(clients->finish());
+    expect_unnoticed(clients->finish(), kWaitForHandover);
 }
 
 // One that gives replicas dies in the midst of it, and one that takes them.
@@ -157,7 +157,7 @@ TEST_F(Scale, MovesGoOnAfterTheDeathOfASourceAndATarget) {
     ASSERT_TRUE(eventually([] { return state() == "DONE"; }, kMoves)) << operation();
     EXPECT_TRUE(eventually([] { return !limits().contains("throttled"); }, Seconds{30}));
     EXPECT_TRUE(eventually([] { return run("health", {}).exit_code == 0; }, Seconds{60}));
-    expect_unnoticed(clients->finish());
+    expect_unnoticed(clients->finish(), kWaitAfterCrash);
     const auto back = run("rebalance", {"--wait"});
     EXPECT_EQ(back.exit_code, 0) << back.out << back.err;
 }

@@ -140,7 +140,7 @@ TEST_P(SecurityMatrix, ChangesNothingOfWhatPeopleDo) {
     EXPECT_THAT(works("metrics", {"kafka-0"}).out, HasSubstr("kafka_server"));
     works("support", {"kafka-0", "--output", file("support-" + topic + ".tar.gz")});
     works("roll", {"--role", "kafka", "--wait"});
-    expect_unnoticed((*clients)->finish());
+    expect_unnoticed((*clients)->finish(), kWaitForHandover);
     // What a broker that just came back goes by is asked anew within seconds.
     EXPECT_TRUE(eventually([] { return cluster().ballast("health").exit_code == 0; }))
         << cluster().ballast("health").out;

@@ -123,7 +123,7 @@ TEST_F(Security, LeavesAllOfBallastsOwnWorkAsItWas) {
     const auto rolled = run("roll", {"--role", "kafka", "--wait"});
     EXPECT_EQ(rolled.exit_code, 0);
     EXPECT_THAT(rolled.out, HasSubstr("longest canary stall"));
-    expect_unnoticed((*clients)->finish());
+    expect_unnoticed((*clients)->finish(), kWaitForHandover);
 }
 
 TEST_F(Security, GivesUsersWhatAclsSay) {
@@ -157,7 +157,7 @@ TEST_F(Security, TakesTicketsAlsoWhenTheBrokersKeyIsAnother) {
     give_brokers_keys();
     EXPECT_TRUE(eventually(told));
     EXPECT_TRUE(load(with_ticket("ann"))) << "with a ticket for the new key";
-    expect_unnoticed((*clients)->finish());
+    expect_unnoticed((*clients)->finish(), kWaitWithoutRestart);
     EXPECT_EQ(cluster().node("kafka-0")["pid"], before);
 }
 
@@ -232,7 +232,7 @@ TEST_F(Security, ShowsCertificatesOfOthersAndFollowsThem) {
     EXPECT_TRUE(told("tls.key contains no PEM private key"));
     give_brokers();
     EXPECT_TRUE(told("is presented to clients on replication, clients, given"));
-    expect_unnoticed((*clients)->finish());
+    expect_unnoticed((*clients)->finish(), kWaitWithoutRestart);
     EXPECT_EQ(cluster().node("kafka-0")["pid"], before);
 }
 

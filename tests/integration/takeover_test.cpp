@@ -57,7 +57,7 @@ TEST_F(Takeover, BrokersGetNewInitsOneAfterTheOtherWhileClientsGoOn) {
     EXPECT_EQ(kill(before["zookeeper-1"], 0), 0);
     EXPECT_EQ(cluster().node("zookeeper-1")["code"], "INIT_LOST");
 
-    expect_unnoticed((*load)->finish());
+    expect_unnoticed((*load)->finish(), kWaitForHandover);
 
     // Once its JVM has ended nothing is left to spare.
     ASSERT_TRUE(send_signal(before["zookeeper-1"], SIGTERM));

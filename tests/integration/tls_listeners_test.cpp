@@ -75,7 +75,7 @@ TEST_F(TlsListeners, TakeWhoHasWhatTheyAskFor) {
         (*clients)->disturb();
         const auto before = (*clients)->progress().acknowledged;
         EXPECT_TRUE(eventually([&] { return (*clients)->progress().acknowledged > before + 20; }));
-        expect_unnoticed((*clients)->finish());
+        expect_unnoticed((*clients)->finish(), kWaitWithoutRestart);
     }
 }
 
@@ -118,7 +118,7 @@ TEST_F(TlsListeners, ServeNewCertificatesWithoutARestart) {
                 << cluster().ballast("events", {broker}).out;
         }
     }
-    expect_unnoticed((*clients)->finish());
+    expect_unnoticed((*clients)->finish(), kWaitWithoutRestart);
     EXPECT_EQ(std::pair(faults().jvm("kafka-0"), faults().jvm("kafka-1")), jvms);
 }
 
@@ -155,7 +155,7 @@ TEST_F(TlsListeners, ChangeTheAuthorityWhileClientsWrite) {
     };
     EXPECT_TRUE(eventually(is_known, Seconds{20}));
     EXPECT_EQ(health.exit_code, 0) << health.out << health.err;
-    expect_unnoticed((*clients)->finish());
+    expect_unnoticed((*clients)->finish(), kWaitWithoutRestart);
     EXPECT_EQ(std::pair(faults().jvm("kafka-0"), faults().jvm("kafka-1")), jvms);
 }
 
@@ -188,7 +188,7 @@ TEST_F(TlsListeners, CloseAndOpenTheFirstOneWhileClientsWrite) {
     const auto open = apply("", {"--allow-less-security"});
     EXPECT_EQ(open.exit_code, 0) << open.out << open.err;
     EXPECT_TRUE(anybody());
-    expect_unnoticed((*clients)->finish());
+    expect_unnoticed((*clients)->finish(), kWaitForHandover);
     std::filesystem::remove(document);
 }
 

@@ -88,7 +88,7 @@ TEST_F(TlsMove, ToTlsIsNotNoticedByClients) {
         EXPECT_EQ(restarts_of(node), count + 3) << node;
     }
     EXPECT_THAT(run("diff", on).out, HasSubstr("no changes"));
-    expect_unnoticed(clients->finish());
+    expect_unnoticed(clients->finish(), kWaitForHandover);
 }
 
 TEST_F(TlsMove, RollsBackACancelledMoveToPlaintext) {
@@ -113,7 +113,7 @@ TEST_F(TlsMove, RollsBackACancelledMoveToPlaintext) {
     EXPECT_EQ(on.exit_code, 0) << on.out << on.err;
     EXPECT_THAT(on.out, HasSubstr("roll back the unfinished earlier change"));
     EXPECT_THAT(meetings(), Each("REPLICATION2 of REPLICATION2:SASL_SSL"));
-    expect_unnoticed(clients->finish());
+    expect_unnoticed(clients->finish(), kWaitForHandover);
 }
 
 TEST_F(TlsMove, ToPlaintextIsNotNoticedByClients) {
@@ -125,7 +125,7 @@ TEST_F(TlsMove, ToPlaintextIsNotNoticedByClients) {
     EXPECT_EQ(off.exit_code, 0) << off.out << off.err;
     EXPECT_THAT(meetings(), Each("REPLICATION of REPLICATION:SASL_PLAINTEXT"));
     EXPECT_THAT(ensemble(), Each("in clear"));
-    expect_unnoticed(clients->finish());
+    expect_unnoticed(clients->finish(), kWaitForHandover);
 }
 
 // Three combined nodes. $BALLAST_KAFKA names the version. The tests continue from each other.
@@ -206,7 +206,7 @@ TEST_F(KraftTlsMove, StopsAtABlockedPortBeforeAnyNodeUsesIt) {
     EXPECT_THAT(settings("controller.listener.names"), Each("CONTROLLER,CONTROLLER2"));
     EXPECT_EQ(run_command({"nft", "delete table inet cut"}).exit_code, 0);
     expect_well();
-    expect_unnoticed(clients->finish());
+    expect_unnoticed(clients->finish(), kWaitForHandover);
 }
 
 TEST_F(KraftTlsMove, ToTlsAndThenSurvivesAKillAndAnEmptyDisk) {
@@ -226,7 +226,7 @@ TEST_F(KraftTlsMove, ToTlsAndThenSurvivesAKillAndAnEmptyDisk) {
     ASSERT_TRUE(faults().start("kafka-1") && faults().ready("kafka-1"));
     succeed("node", {"replace", "kafka-1"});
     expect_well();
-    expect_unnoticed(clients->finish());
+    expect_unnoticed(clients->finish(), kWaitAfterCrash);
 }
 
 TEST_F(KraftTlsMove, AndBackWithAKillOfTheActiveControllerHalfWay) {
@@ -255,7 +255,7 @@ TEST_F(KraftTlsMove, AndBackWithAKillOfTheActiveControllerHalfWay) {
     EXPECT_EQ(state(), "DONE") << operation();
     EXPECT_THAT(settings("controller.listener.names"), Each("CONTROLLER"));
     EXPECT_THAT(settings("listener.security.protocol.map"), Each(testing::Not(HasSubstr("SSL"))));
-    expect_unnoticed(clients->finish());
+    expect_unnoticed(clients->finish(), kWaitAfterCrash);
 }
 
 TEST_F(KraftTlsMove, ReplacesAMetadataLogFromBeforeTheSwitch) {

@@ -166,7 +166,7 @@ TEST_F(VaultTest, HasWhatABrokerNeeds) {
     bao_.unseal();
     EXPECT_TRUE(comes("is presented to clients on secure, verified without a restart", 2));
     expect_kept();
-    expect_unnoticed((*load)->finish());
+    expect_unnoticed((*load)->finish(), kWaitWithoutRestart);
     rotate_issuer();
     Outcome handshake;
     EXPECT_TRUE(eventually(

@@ -112,7 +112,7 @@ TEST_F(ZooKeeperTls, LeavesAllWorkAsItWas) {
         EXPECT_EQ(done.exit_code, 0) << command << ": " << done.out << done.err;
         EXPECT_THAT(done.out, HasSubstr(says));
     }
-    expect_unnoticed((*clients)->finish());
+    expect_unnoticed((*clients)->finish(), kWaitForHandover);
     const auto metrics =
         run_command({"curl", "-sf",
                      fmt::format("http://{}:{}/metrics", address("zookeeper-2"), ports::kMetrics)});

@@ -100,7 +100,7 @@ class RollFixture : public FaultFixture<Suite> {
                 << ", with a limit of 5 s " << report->strict_failed << '\n'
                 << roll.out;
         } else {
-            expect_unnoticed(report);
+            expect_unnoticed(report, kWaitForHandover);
         }
         EXPECT_TRUE(report->unread.empty());
         EXPECT_EQ(report->times.under_min_isr.count(), 0);
