@@ -61,12 +61,17 @@ std::expected<RunVerb, int> parse_arguments(int argc, char** argv) {
     auto* const hook = app.add_subcommand(
         "await-status", "In Kubernetes: wait until the coordinator has judged the chart's values");
     hook->add_option("--kubernetes", run.cluster, "Name of the cluster")->required();
+    auto* const clean_up = app.add_subcommand(
+        "clean-up",
+        "In Kubernetes: delete the StatefulSets and Services that `helm uninstall` left");
+    clean_up->add_option("--kubernetes", run.cluster, "Name of the cluster")->required();
     try {
         app.parse(argc, argv);
     } catch (const CLI::ParseError& error) {
         return std::unexpected(app.exit(error) == 0 ? 0 : 2);
     }
     run.awaits_status = hook->parsed();
+    run.cleans_up = clean_up->parsed();
     return run;
 }
 

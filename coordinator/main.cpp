@@ -11,10 +11,12 @@
 #include "common/base/text.hpp"
 #include "common/base/version.hpp"
 #include "common/net/address.hpp"
+#include "common/net/run_here.hpp"
 #include "coordinator/args.hpp"
 #include "coordinator/coordinator.hpp"
 #include "coordinator/platform/attached/attached_platform.hpp"
 #include "coordinator/platform/hosts/host_nodes.hpp"
+#include "coordinator/platform/kubernetes/kept_objects.hpp"
 #include "coordinator/platform/kubernetes/kubernetes_platform.hpp"
 #include "coordinator/platform/kubernetes/release_status.hpp"
 #include "coordinator/platform/local/local_nodes.hpp"
@@ -43,6 +45,22 @@ int await_status(const std::string& cluster) {
     }();
     fmt::print("{}\n", status ? *status : "failed: " + status.error().message);
     return status ? 0 : 1;
+}
+
+int clean_up(const std::string& cluster) {
+    const auto deleted = [&]() -> Result<std::vector<std::string>> {
+        TRY(auto place, KubernetesApi::place_of_pod());
+        TRY(const auto api, KubernetesApi::open(std::move(place)));
+        return run_here(remove_leftovers(api, cluster));
+    }();
+    if (!deleted) {
+        fmt::print("failed: {}\n", deleted.error().message);
+        return 1;
+    }
+    for (const auto& object : *deleted) {
+        fmt::print("deleted {}\n", object);
+    }
+    return 0;
 }
 
 Deployment deployment_of(const RunVerb& verb) {
@@ -131,6 +149,9 @@ int main(int argc, char** argv) {
     }
     if (verb->awaits_status) {
         return await_status(verb->cluster);
+    }
+    if (verb->cleans_up) {
+        return clean_up(verb->cluster);
     }
     forbid_core_dumps();
     ::umask(077);  // keys and tokens are nobody else's

@@ -211,6 +211,10 @@ void add_clients_login(const Document& document, const Listener& listener, std::
     if (listener.tls) {
         keys.set_stores(document, paths,
                         document.security.certificates.empty() ? kOwnStore : kGivenStore);
+        // The truststore stays, so that a public CA never vouches for clients.
+        if (!listener.certificates.empty()) {
+            keys.set("ssl.keystore.location", paths.secrets / tls::listener_pair(listener.name));
+        }
         keys.set("ssl.client.auth", listener.authentication == "mtls" ? "required" : "none");
     }
     if (listener.authentication == "mtls") {

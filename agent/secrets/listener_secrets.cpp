@@ -39,9 +39,8 @@ Result<tls::ServerPair> read_store(const ListenerStore& store, WallTime now) {
 Result<bool> update_store(const fs::path& secrets, const ListenerStore& store, WallTime now) {
     TRY(auto read, read_store(store, now));
     const auto trusts_others =
-        update_file_durably(secrets / store.files.authority, read.authority, kOwnersAlone);
-    const auto shows_another =
-        update_file_durably(secrets / store.files.pair, read.pair, kOwnersAlone);
+        update_file_durably(secrets / store.authority, read.authority, kOwnersAlone);
+    const auto shows_another = update_file_durably(secrets / store.pair, read.pair, kOwnersAlone);
     OPENSSL_cleanse(read.pair.data(), read.pair.size());
     TRY(const bool is_other_authority, trusts_others);
     TRY(const bool is_other_pair, shows_another);
@@ -125,12 +124,24 @@ std::vector<ListenerStore> listener_stores(const document::Document& document,
         (runs_kafka(identity.role) && (security.replication_tls || security.replication_moves));
     std::vector<ListenerStore> stores;
     if (has_peers || (has_tls && !is_given)) {
-        stores.push_back({.files = kOwnStore, .source = tls::files_of(folders)});
+        stores.push_back({.pair = kOwnStore.pair,
+                          .authority = kOwnStore.authority,
+                          .source = tls::files_of(folders)});
     }
     if (has_tls && is_given) {
-        stores.push_back({.files = kGivenStore,
+        stores.push_back({.pair = kGivenStore.pair,
+                          .authority = kGivenStore.authority,
                           .source = given_files(certificates_folder(document, identity),
                                                 !verifies_clients(document))});
+    }
+    for (const auto& listener : document.kafka.listeners) {
+        if (has_tls && !listener.certificates.empty()) {
+            stores.push_back(
+                {.pair = tls::listener_pair(listener.name),
+                 .authority = tls::listener_authority(listener.name),
+                 .source = tls::files_in(document::path_for(listener.certificates, identity.name)),
+                 .listener = listener.name});
+        }
     }
     return stores;
 }
@@ -166,9 +177,9 @@ Result<void> check_listener_secrets(const document::Document& document, const No
 
 Result<void> begin_listener_secrets(const document::Document& document, const NodeFolder& folders,
                                     const NodeIdentity& identity) {
-    std::set<std::string_view> needed;
+    std::set<std::string> needed;
     for (const auto& store : listener_stores(document, folders, identity)) {
-        needed.insert({store.files.pair, store.files.authority});
+        needed.insert({store.pair, store.authority});
     }
     if (!kerberos_principals(document, identity).empty()) {
         needed.insert(kKeytab);
@@ -177,6 +188,13 @@ Result<void> begin_listener_secrets(const document::Document& document, const No
         std::error_code ignored;  // they are not there, as a rule
         if (!needed.contains(file)) {
             fs::remove(identity.secrets_dir / file, ignored);
+        }
+    }
+    std::error_code absent;
+    for (const auto& entry : fs::directory_iterator(identity.secrets_dir, absent)) {
+        if (const auto file = entry.path().filename().string();
+            file.starts_with(tls::kListenerFiles) && !needed.contains(file)) {
+            fs::remove(entry.path(), absent);
         }
     }
     remove_fetched(document, identity);
@@ -200,7 +218,8 @@ bool has_listener_secrets(const fs::path& secrets) {
 
 Result<ChangedSecrets> update_listener_secrets(const document::Document& document,
                                                const NodeFolder& folders,
-                                               const NodeIdentity& identity, WallTime now) {
+                                               const NodeIdentity& identity, WallTime now,
+                                               const StoreCheck& check) {
     const auto& secrets = identity.secrets_dir;
     const auto stores = listener_stores(document, folders, identity);
     const auto names = kerberos_principals(document, identity);
@@ -208,14 +227,21 @@ Result<ChangedSecrets> update_listener_secrets(const document::Document& documen
     if (!stores.empty() || !names.empty()) {
         TRY_VOID(make_secrets_folder(secrets));
     }
+    Result<void> outcome;
     for (const auto& store : stores) {
-        TRY(const bool is_another, update_store(secrets, store, now));
-        changed.certificates = changed.certificates || is_another;
+        const auto updated = [&]() -> Result<void> {
+            TRY_VOID(check ? check(store) : Result<void>());
+            TRY(const bool is_another, update_store(secrets, store, now));
+            changed.certificates = changed.certificates || is_another;
+            return {};
+        }();
+        outcome = outcome ? updated : outcome;
     }
     if (!names.empty()) {
         TRY(const auto entries, read_keytab(keytab_file(document, identity), names));
         TRY(changed.keytab, update_keytab(secrets, entries));
     }
+    TRY_VOID(outcome);
     return changed;
 }
 

@@ -2,6 +2,8 @@
 #pragma once
 
 #include <filesystem>
+#include <functional>
+#include <string>
 #include <vector>
 
 #include "agent/config/listener_security.hpp"
@@ -16,10 +18,13 @@
 namespace ballast::agent {
 
 struct ListenerStore {
-    CertificateStore files;  // where the JVM reads them
-    tls::Files source;       // the node's own, or those of the document
+    std::string pair;  // These two are the files that the JVM reads, as in CertificateStore.
+    std::string authority;
+    tls::Files source;          // the node's own, or those of the document
+    std::string listener = {};  // It is set if this is that listener's own certificate.
 };
-// Those that its listeners need.
+// Those that its listeners need. The node's own is the first, and those of single listeners the
+// last.
 std::vector<ListenerStore> listener_stores(const document::Document& document,
                                            const NodeFolder& folders, const NodeIdentity& identity);
 // Whether a version in `folder` is what listeners can use. Errors: refused, as below.
@@ -43,10 +48,14 @@ Result<void> begin_listener_secrets(const document::Document& document, const No
 // Whether the broker was started with any.
 bool has_listener_secrets(const std::filesystem::path& secrets);
 
-// True: others than before are there now. What cannot be used leaves what there is. Errors: those
-// of make_secrets_folder(), io; refused with code CERTIFICATES_UNUSABLE or KEYTAB_UNUSABLE.
+using StoreCheck = std::function<Result<void>(const ListenerStore&)>;
+
+// True: others than before are there now. What cannot be used, or fails `check`, leaves what there
+// is and does not hold back the other stores. Errors: those of make_secrets_folder() and `check`,
+// io; refused with code CERTIFICATES_UNUSABLE or KEYTAB_UNUSABLE.
 Result<ChangedSecrets> update_listener_secrets(const document::Document& document,
                                                const NodeFolder& folders,
-                                               const NodeIdentity& identity, WallTime now);
+                                               const NodeIdentity& identity, WallTime now,
+                                               const StoreCheck& check = {});
 
 }  // namespace ballast::agent

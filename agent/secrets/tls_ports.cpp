@@ -41,7 +41,8 @@ std::vector<TlsPort> tls_ports(const document::Document& document, const NodeFol
         return found;
     }
     const auto add_own = [&](std::string name, std::uint16_t port) {
-        found.push_back({std::move(name), port, identity.address, stores.front()});
+        found.push_back(
+            {std::move(name), port, identity.address, stores.front(), stores.front().pair});
     };
     if (identity.role == Role::zookeeper) {
         add_own("clients", ports::kZooKeeperTls);
@@ -61,12 +62,15 @@ std::vector<TlsPort> tls_ports(const document::Document& document, const NodeFol
             add_own(to_lower(listener.name), listener.port);
         }
     }
+    const auto& shared = *std::ranges::find_if(
+        stores.rbegin(), stores.rend(), [](const auto& store) { return store.listener.empty(); });
     for (const auto& listener : document.kafka.listeners) {
+        const auto own = std::ranges::find(stores, listener.name, &ListenerStore::listener);
         const auto told = advertised_endpoint(listener, identity.address, identity.id);
         if (listener.tls && told) {
             found.push_back({listener.name,
                              listening_endpoint(listener, identity.address, identity.id).port,
-                             told->host, stores.back()});
+                             told->host, own == stores.end() ? shared : *own, shared.pair});
         }
     }
     return found;
@@ -85,13 +89,16 @@ std::optional<document::HandshakeProblem> handshake_problem(const document::Docu
 
 Result<void> check_renewed_certificates(const document::Document& document,
                                         const NodeFolder& folders, const NodeIdentity& identity,
-                                        WallTime now) {
+                                        const ListenerStore& store, WallTime now) {
     if (!runs_kafka(identity.role)) {
         return {};
     }
     for (const auto& port : tls_ports(document, folders, identity)) {
+        if (port.store.pair != store.pair) {
+            continue;
+        }
         const auto& file = port.store.source.certificate;
-        const auto present = certificates_in(identity.secrets_dir / port.store.files.pair);
+        const auto present = certificates_in(identity.secrets_dir / port.store.pair);
         const auto renewed = certificates_in(file);
         // An expired certificate serves nobody; an unreadable one is refused when it is copied.
         if (tls::not_after(present).value_or(now) <= now || tls::key_algorithm(renewed).empty()) {

@@ -17,6 +17,7 @@ struct TlsPort {
     std::uint16_t port = 0;
     std::string host;  // that its clients connect to
     ListenerStore store;
+    std::string client_pair;  // The port accepts the certificate in this file from a client.
 };
 
 std::vector<TlsPort> tls_ports(const document::Document& document, const NodeFolder& folders,
@@ -30,12 +31,12 @@ std::optional<document::HandshakeProblem> handshake_problem(const document::Docu
                                                             const TlsPort& port,
                                                             std::string_view pem);
 
-// Refuses renewed certificates that would lock out clients which the present ones serve: the
-// advertised host is missing, or the key fits no cipher suite.
-// Errors: refused with code CERTIFICATES_UNUSABLE.
+// Refuses renewed certificates in this store that would lock out clients which the present ones
+// serve: the advertised host is missing, or the key fits no cipher suite. Errors: refused with code
+// CERTIFICATES_UNUSABLE.
 Result<void> check_renewed_certificates(const document::Document& document,
                                         const NodeFolder& folders, const NodeIdentity& identity,
-                                        WallTime now);
+                                        const ListenerStore& store, WallTime now);
 
 // Refuses a new configuration under which a listener cannot complete a handshake, unless it cannot
 // under the present one either. Errors: refused with code TLS_HANDSHAKE_FAILS.

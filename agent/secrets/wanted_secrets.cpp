@@ -78,9 +78,14 @@ std::vector<std::string> kerberos_principals(const Document& document,
 std::vector<WantedSecret> wanted_secrets(const Document& document, const NodeIdentity& identity) {
     std::vector<WantedSecret> out;
     const auto& security = document.security;
+    auto hosts = hosts_of(document, identity,
+                          [](const Listener& one) { return one.tls && one.certificates.empty(); });
+    if (hosts.empty()) {  // The truststore still comes from there.
+        hosts = hosts_of(document, identity, [](const Listener& one) { return one.tls; });
+    }
     want(document, identity, security.certificates,
          {.key = "tls.certificates",
-          .names = hosts_of(document, identity, [](const Listener& one) { return one.tls; }),
+          .names = std::move(hosts),
           .may_lack_ca = !verifies_clients(document)},
          out);
     want(document, identity, security.keytab,

@@ -43,6 +43,7 @@ struct ExpectedPort {
     TlsPort port;
     tls::Files files;
     std::string certificates;  // PEM
+    std::string source;        // where they come from; empty for the node's own
 };
 
 struct StoresLook {
@@ -52,7 +53,6 @@ struct StoresLook {
     bool takes_reload = false;     // Kafka reads its stores again only when it is asked to
     std::optional<Error> refused;  // why newer files were not taken
     std::optional<Finding> no_handshake;
-    std::string given_source;  // where the certificates of tls.certificates come from
 };
 
 struct PresentedCertificate {
@@ -60,11 +60,14 @@ struct PresentedCertificate {
     tls::ChainExpiry expiry;
 };
 
-bool has_given_certificate(const TlsPort& port) {
-    return std::string_view(port.store.files.pair) == kGivenStore.pair;
-}
-
-std::string given_source(const document::Document& document, const NodeIdentity& identity) {
+std::string given_source(const document::Document& document, const NodeIdentity& identity,
+                         const ListenerStore& store) {
+    if (store.pair == kOwnStore.pair) {
+        return {};
+    }
+    if (!store.listener.empty()) {
+        return store.source.certificate.parent_path().string();
+    }
     auto setting = document.security.certificates;
     if (!document::vault_place(setting, identity.name)) {
         return certificates_folder(document, identity).string();
@@ -76,13 +79,15 @@ std::string given_source(const document::Document& document, const NodeIdentity&
 }
 
 // One store may have been replaced although the next one was refused.
-std::string digest_of_stores(const std::filesystem::path& secrets) {
+std::string digest_of_stores(const std::filesystem::path& secrets,
+                             const std::vector<ListenerStore>& stores) {
     std::string digests;
-    for (const auto* const file :
-         {kOwnStore.pair, kOwnStore.authority, kGivenStore.pair, kGivenStore.authority}) {
-        auto content = read_file(secrets / file).value_or("");
-        digests += sha256(content);
-        OPENSSL_cleanse(content.data(), content.size());
+    for (const auto& store : stores) {
+        for (const auto& file : {store.pair, store.authority}) {
+            auto content = read_file(secrets / file).value_or("");
+            digests += sha256(content);
+            OPENSSL_cleanse(content.data(), content.size());
+        }
     }
     return digests;
 }
@@ -90,8 +95,10 @@ std::string digest_of_stores(const std::filesystem::path& secrets) {
 Result<ChangedSecrets> take_new_secrets(const ListenerRenewal& parts,
                                         const document::Document& document) {
     const auto now = SystemClock().wall();
-    TRY_VOID(check_renewed_certificates(document, parts.folders, parts.identity, now));
-    return update_listener_secrets(document, parts.folders, parts.identity, now);
+    return update_listener_secrets(
+        document, parts.folders, parts.identity, now, [&](const ListenerStore& store) {
+            return check_renewed_certificates(document, parts.folders, parts.identity, store, now);
+        });
 }
 
 // By the document that the JVM runs by: a new one counts from its next start on.
@@ -106,19 +113,19 @@ StoresLook look_at_stores(const ListenerRenewal& parts) {
         look.refused = document.error();
         return look;
     }
-    const auto before = digest_of_stores(secrets);
+    const auto stores = listener_stores(*document, parts.folders, parts.identity);
+    const auto before = digest_of_stores(secrets, stores);
     if (const auto taken = take_new_secrets(parts, *document)) {
         look.has_new_keytab = taken->keytab;
     } else {
         look.refused = taken.error();
     }
-    look.has_new_certificates = digest_of_stores(secrets) != before;
+    look.has_new_certificates = digest_of_stores(secrets, stores) != before;
     const auto role = parts.identity.role;
     look.takes_reload = role == Role::kafka ||
                         (role == Role::controller && !controllers_reload_themselves(*document));
     for (auto& port : tls_ports(*document, parts.folders, parts.identity)) {
-        const auto pair = secrets / port.store.files.pair;
-        auto certificates = certificates_in(pair);
+        auto certificates = certificates_in(secrets / port.store.pair);
         const auto problem =
             runs_kafka(role) ? handshake_problem(*document, port, certificates) : std::nullopt;
         if (problem) {
@@ -127,12 +134,11 @@ StoresLook look_at_stores(const ListenerRenewal& parts) {
                                  .next_step = problem->hint};
             continue;
         }
-        if (has_given_certificate(port)) {
-            look.given_source = given_source(*document, parts.identity);
-        }
-        tls::Files files{
-            .ca = secrets / port.store.files.authority, .certificate = pair, .key = pair};
-        look.ports.push_back({std::move(port), std::move(files), std::move(certificates)});
+        auto source = given_source(*document, parts.identity, port.store);
+        const auto pair = secrets / port.client_pair;
+        tls::Files files{.ca = secrets / port.store.authority, .certificate = pair, .key = pair};
+        look.ports.push_back(
+            {std::move(port), std::move(files), std::move(certificates), std::move(source)});
     }
     return look;
 }
@@ -281,7 +287,7 @@ class Follower {
         std::optional<ListenerExpiryFacts> first;
         for (const auto& expected : stores.ports) {
             const auto presented = presented_.find(expected.port.name);
-            if (!has_given_certificate(expected.port) || presented == presented_.end()) {
+            if (expected.source.empty() || presented == presented_.end()) {
                 continue;
             }
             const auto& [chain, expiry] = presented->second;
@@ -289,12 +295,12 @@ class Follower {
                 first = {.node = parts_.identity.name,
                          .listeners = {},
                          .presented = expiry,
-                         .source = stores.given_source,
+                         .source = expected.source,
                          .is_renewed = tls::not_after(expected.certificates).value_or(WallTime()) >
                                        tls::not_after(chain).value_or(WallTime()),
                          .refusal = stores.refused ? stores.refused->message : ""};
             }
-            if (expiry.until == first->presented.until) {
+            if (expiry.until == first->presented.until && expected.source == first->source) {
                 first->listeners.push_back(expected.port.name);
             }
         }

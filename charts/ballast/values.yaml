@@ -18,6 +18,7 @@ kafka:
     size: 10Gi                 # size of each broker's volume
     # firstSize: 10Gi          # when you increase `size`, set this to the size at installation
     class: ""                  # StorageClass; empty uses the default class
+    # labels: {}               # the coordinator adds them to the volume claims
     # volumes: []              # more volumes for each broker (JBOD), e.g. [{name: disk-2, size: 10Gi}]
   resources:
     requests: {cpu: 100m, memory: 1Gi}
@@ -130,7 +131,7 @@ image:
 
 pdb: {create: true}            # a PodDisruptionBudget for each role, which the coordinator opens and closes
 admissionPolicy: {enabled: false}  # refuses too old a Kafka in any rollback; needs cluster-wide permissions
-statusHook: auto               # auto, always or never: the Helm hook that reports refused values
+statusHook: auto               # auto, always or never: the Helm hook that reports refused values; never also drops the uninstall hook
 commonLabels: {}
 
 networkPolicy:
@@ -138,6 +139,7 @@ networkPolicy:
   clients: []                  # NetworkPolicyPeers that may connect to the brokers; empty allows all
 
 metrics:                       # for the Prometheus Operator and the Grafana dashboard sidecar
+  # rules: {kafka: {configMap: kafka-metrics, key: rules.yml}}  # your own jmx_exporter rules
   serviceMonitor: {enabled: false, labels: {}}
   prometheusRule: {enabled: false, labels: {}}  # enable in only one release per Prometheus
   dashboards: {enabled: false, labels: {grafana_dashboard: "1"}}

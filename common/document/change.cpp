@@ -29,7 +29,10 @@ void add_jvm(Values& out, const std::string& role, const Jvm& jvm,
 
 std::string text_of(const std::vector<Listener>& listeners) {
     std::vector<std::string> texts(listeners.size());
-    std::ranges::transform(listeners, texts.begin(), to_text);
+    std::ranges::transform(listeners, texts.begin(), [](Listener listener) {
+        listener.brokers.clear();  // address_changes() has them.
+        return to_text(listener);
+    });
     return "[" + join(texts, ", ") + "]";
 }
 
@@ -134,6 +137,7 @@ std::vector<Change> changes(const Document& from, const Document& to) {
             out.push_back({key, shown(from, was), shown(to, is)});
         }
     }
+    std::ranges::move(address_changes(from.kafka, to.kafka), std::back_inserter(out));
     std::ranges::move(pool_changes(from.kafka.pools, to.kafka.pools), std::back_inserter(out));
     compare_maps(out, "kafka.config", from.kafka.config, to.kafka.config);
     compare_maps(out, "zookeeper.config", from.zookeeper.config, to.zookeeper.config);

@@ -17,8 +17,8 @@ namespace ballast::document {
 namespace {
 
 constexpr std::array<std::string_view, 2> kOwnNames{"replication", "agent"};
-constexpr std::array<std::string_view, 5> kTypes{"internal", "nodeport", "loadbalancer", "name",
-                                                 "tlsroute"};
+constexpr std::array<std::string_view, 6> kTypes{"internal", "nodeport", "loadbalancer",
+                                                 "name",     "tlsroute", "clusterip"};
 // Brokers of one machine add their ids.
 constexpr int kHighestPort = 65'000;
 
@@ -113,6 +113,36 @@ void check_bootstrap(const std::string& key, const Listener& listener, Findings&
     }
 }
 
+void check_certificates(const std::string& key, const Listener& listener, Findings& out) {
+    if (listener.certificates.starts_with("vault:")) {
+        out.add(key, "a listener's own certificate cannot come from Vault",
+                "use a directory, or set tls.certificates for all listeners");
+    } else if (!listener.certificates.empty() && !listener.tls) {
+        out.add(key, "a listener without TLS presents no certificate", "add tls: true");
+    } else {
+        check_path(key, listener.certificates, out);
+    }
+}
+
+// An entry may be for a broker that is added later.
+void check_broker_addresses(const std::string& key, const Listener& listener, Findings& out) {
+    if (listener.type == kTypes.front() && !listener.brokers.empty()) {
+        out.add(key, "an internal listener always advertises its node's own address",
+                "remove it, or set type: name");
+        return;
+    }
+    for (const auto& entry : listener.brokers) {
+        const auto endpoint = advertised_endpoint(listener, {}, entry.first);
+        if (entry.first < 0 || !endpoint) {
+            out.add(key,
+                    fmt::format("for broker {}: {}", entry.first,
+                                endpoint ? "an ID cannot be negative" : endpoint.error().message),
+                    "use entries like {id: 0, advertised: \"192.0.2.17:9094\"}");
+            return;
+        }
+    }
+}
+
 using Owners = std::map<std::string, int>;  // endpoint -> broker
 
 void check_advertised(const std::string& key, const Listener& listener,
@@ -127,11 +157,18 @@ void check_advertised(const std::string& key, const Listener& listener,
         }
         return;
     }
-    if (listener.advertised.empty()) {
+    if (listener.advertised.empty() && listener.brokers.empty()) {
         out.add(key, "this type of listener requires an advertised address", kHint);
         return;
     }
     for (const int id : brokers) {
+        if (listener.advertised.empty() && !listener.brokers.contains(id)) {
+            out.add(key, fmt::format("broker {} has no address on listener {}", id, listener.name),
+                    fmt::format("first add {{id: {}, advertised: \"HOST:PORT\"}} to the listener's "
+                                "`brokers`, or set `advertised` for all brokers",
+                                id));
+            return;
+        }
         const auto endpoint = advertised_endpoint(listener, {}, id);
         if (!endpoint) {
             out.add(key, fmt::format("for broker {}: {}", id, endpoint.error().message), kHint);
@@ -175,6 +212,10 @@ void check_listeners(const Kafka& kafka, Findings& out) {
         check_port(key + ".port", kafka.listeners, i, out);
         check_mechanisms(key + ".authentication", listener, out);
         check_bootstrap(key + ".bootstrap", listener, out);
+        check_certificates(key + ".certificates", listener, out);
+        const auto known = out.size();
+        check_broker_addresses(key + ".brokers", listener, out);
+        const bool has_usable_entries = out.size() == known;
         if (listener.type == "tlsroute" && !listener.tls) {
             out.add(key + ".type", "a Gateway routes connections by their TLS server name",
                     "add tls: true");
@@ -183,7 +224,7 @@ void check_listeners(const Kafka& kafka, Findings& out) {
             out.add(
                 key + ".type", fmt::format("'{}' is not a valid listener type", listener.type),
                 "use one of " + join(std::vector<std::string>(kTypes.begin(), kTypes.end()), ", "));
-        } else {
+        } else if (has_usable_entries) {
             check_advertised(key + ".advertised", listener, brokers, owners, out);
         }
     }

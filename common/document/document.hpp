@@ -26,12 +26,14 @@ struct Jvm {
 struct Listener {
     std::string name;  // a-z and 0-9; Kafka has it in upper case
     int port = 0;
-    std::string type;        // "internal", "nodeport", "loadbalancer", "tlsroute" or "name"
+    std::string type;        // a word of kTypes (check_listeners.cpp)
     std::string advertised;  // host:port, with {id} and {port}; empty where it is internal
     bool tls = false;
     std::string authentication = {};  // a word of kLogins (listeners.hpp); empty: none
     std::vector<std::string> more_mechanisms = {};  // likewise; SASL only, on the same port
-    std::string bootstrap = {};  // host:port that leads to any broker; empty: there is none
+    std::string bootstrap = {};     // host:port that leads to any broker; empty: there is none
+    std::string certificates = {};  // A directory that replaces what this listener presents.
+    std::map<int, std::string> brokers = {};  // These replace `advertised`, by broker ID.
 };
 
 // Brokers with consecutive IDs that have a StatefulSet of their own.

@@ -6,6 +6,7 @@
 
 #include "common/base/text.hpp"
 #include "common/cluster/ports.hpp"
+#include "common/document/members.hpp"
 #include "common/net/address.hpp"
 #include "common/yaml/yaml.hpp"
 
@@ -13,6 +14,7 @@ namespace ballast::document {
 namespace {
 
 constexpr std::string_view kInternal = "internal";
+constexpr std::string_view kListenerKeys = "kafka.listeners.";
 
 std::string with_value(std::string text, std::string_view placeholder, int value) {
     const auto digits = std::to_string(value);
@@ -37,6 +39,15 @@ std::optional<std::uint16_t> parse_port(std::string_view text) {
                                          : std::nullopt;
 }
 
+std::string brokers_text(const Listener& listener) {
+    std::vector<std::string> entries;
+    entries.reserve(listener.brokers.size());
+    for (const auto& [id, address] : listener.brokers) {
+        entries.push_back(fmt::format("{{id: {}, advertised: {}}}", id, yaml::quote(address)));
+    }
+    return entries.empty() ? "" : fmt::format(", brokers: [{}]", join(entries, ", "));
+}
+
 }  // namespace
 
 Endpoint listening_endpoint(const Listener& listener, const std::string& node_address, int id) {
@@ -53,8 +64,9 @@ Result<Endpoint> advertised_endpoint(const Listener& listener, const std::string
     if (listener.type == kInternal) {
         return Endpoint{node_address, static_cast<std::uint16_t>(listener.port)};
     }
-    const auto text =
-        with_value(with_value(listener.advertised, "{id}", id), "{port}", listener.port);
+    const auto own = listener.brokers.find(id);
+    const auto& pattern = own == listener.brokers.end() ? listener.advertised : own->second;
+    const auto text = with_value(with_value(pattern, "{id}", id), "{port}", listener.port);
     const auto colon = text.rfind(':');
     if (colon == std::string::npos || colon == 0) {
         return fail(ErrorKind::invalid,
@@ -76,6 +88,59 @@ Result<Endpoint> advertised_endpoint(const Listener& listener, const std::string
                     fmt::format("'{}' is not a port from 1 to 65535", text.substr(colon + 1)));
     }
     return Endpoint{std::move(host), *port};
+}
+
+const std::string& presented_certificates(const Listener& listener, const Security& security) {
+    return listener.certificates.empty() ? security.certificates : listener.certificates;
+}
+
+bool has_broker_services(const Listener& listener) {
+    return listener.type != kInternal && listener.type != "name";
+}
+
+std::vector<Change> address_changes(const Kafka& from, const Kafka& to) {
+    std::vector<Change> out;
+    for (const auto& now : to.listeners) {
+        const auto found = std::ranges::find(from.listeners, now.name, &Listener::name);
+        const auto before = found == from.listeners.end() ? Listener().brokers : found->brokers;
+        auto either = before;
+        either.insert(now.brokers.begin(), now.brokers.end());
+        for (const auto& entry : either) {
+            const auto text = [id = entry.first](const auto& brokers) {
+                return brokers.contains(id) ? brokers.at(id) : std::string("(default)");
+            };
+            if (text(before) != text(now.brokers)) {
+                out.push_back({fmt::format("{}{}.brokers.{}", kListenerKeys, now.name, entry.first),
+                               text(before), text(now.brokers)});
+            }
+        }
+    }
+    return out;
+}
+
+std::optional<int> broker_of_address_key(std::string_view key) {
+    const auto id = parse_integer(key.substr(key.rfind('.') + 1));
+    return id && key.starts_with(kListenerKeys) ? std::optional(static_cast<int>(*id))
+                                                : std::nullopt;
+}
+
+Document with_addresses_of_other_brokers(const Document& source, Document target) {
+    const auto own = ids_of(target, Role::kafka);
+    auto others = ids_of(source, Role::kafka);
+    std::erase_if(others, [&](int id) { return std::ranges::count(own, id) != 0; });
+    for (auto& listener : target.kafka.listeners) {
+        const auto same = std::ranges::find(source.kafka.listeners, listener.name, &Listener::name);
+        if (same == source.kafka.listeners.end() || listener.type == kInternal) {
+            continue;
+        }
+        for (const int id : others) {
+            listener.brokers.erase(id);
+            if (same->brokers.contains(id)) {
+                listener.brokers[id] = same->brokers.at(id);
+            }
+        }
+    }
+    return target;
 }
 
 std::string_view sasl_mechanism(const Listener& listener) {
@@ -169,12 +234,16 @@ std::string to_text(const Listener& listener) {
                                     : fmt::format("[{}, {}]", listener.authentication,
                                                   join(listener.more_mechanisms, ", "));
     return fmt::format(
-        "{{name: {}, port: {}, type: {}{}{}{}{}{}{}}}", yaml::quote(listener.name), listener.port,
-        yaml::quote(listener.type), listener.advertised.empty() ? "" : ", advertised: ",
+        "{{name: {}, port: {}, type: {}{}{}{}{}{}{}{}{}}}", yaml::quote(listener.name),
+        listener.port, yaml::quote(listener.type),
+        listener.advertised.empty() ? "" : ", advertised: ",
         listener.advertised.empty() ? "" : yaml::quote(listener.advertised),
         listener.tls ? ", tls: true" : "",
         listener.authentication.empty() ? "" : ", authentication: ", authentication,
-        listener.bootstrap.empty() ? "" : ", bootstrap: " + yaml::quote(listener.bootstrap));
+        listener.bootstrap.empty() ? "" : ", bootstrap: " + yaml::quote(listener.bootstrap),
+        listener.certificates.empty() ? ""
+                                      : ", certificates: " + yaml::quote(listener.certificates),
+        brokers_text(listener));
 }
 
 }  // namespace ballast::document

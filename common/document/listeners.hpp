@@ -3,8 +3,10 @@
 
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "common/base/result.hpp"
 #include "common/document/document.hpp"
@@ -23,6 +25,21 @@ Endpoint listening_endpoint(const Listener& listener, const std::string& node_ad
 // What the broker tells clients. Errors: invalid, where `advertised` makes no host and port.
 Result<Endpoint> advertised_endpoint(const Listener& listener, const std::string& node_address,
                                      int id);
+
+// The directory or place in Vault of what a TLS listener presents. It is empty for the certificate
+// of the cluster's CA.
+const std::string& presented_certificates(const Listener& listener, const Security& security);
+
+// Whether each broker has a Kubernetes Service for it.
+bool has_broker_services(const Listener& listener);
+
+// The entries of `brokers` have keys of their own, because each restarts only its broker.
+std::vector<Change> address_changes(const Kafka& from, const Kafka& to);
+// The broker that such a key is about.
+std::optional<int> broker_of_address_key(std::string_view key);
+
+// Gives the brokers that only `source` has the same entries in `target`.
+Document with_addresses_of_other_brokers(const Document& source, Document target);
 
 // How clients log in.
 struct Login {

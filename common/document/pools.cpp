@@ -9,6 +9,7 @@
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
 #include "common/cluster/role_keys.hpp"
+#include "common/document/listeners.hpp"
 
 namespace ballast::document {
 namespace {
@@ -134,6 +135,9 @@ std::vector<Change> pool_changes(const BrokerPools& from, const BrokerPools& to)
 }
 
 bool applies_to_broker(std::string_view key, const Kafka& kafka, int broker) {
+    if (const auto only = broker_of_address_key(key)) {
+        return *only == broker;
+    }
     const auto* const pool = pool_of(kafka, broker);
     return !key.starts_with(kPoolsKey) || (pool != nullptr && key == pool_heap_key(*pool));
 }

@@ -32,8 +32,9 @@ class SecurityReview {
         const auto& security = document.security;
         for (const auto& listener : document.kafka.listeners) {
             if (listener.tls) {
-                check_tls(listener.name,
-                          security.certificates.empty() ? KeyAlgorithm::ec : KeyAlgorithm::unknown);
+                check_tls(listener.name, presented_certificates(listener, security).empty()
+                                             ? KeyAlgorithm::ec
+                                             : KeyAlgorithm::unknown);
                 check_client_auth(listener);
             }
             check_sasl(listener);

@@ -91,10 +91,37 @@ void read_authentications(Listener& into, const std::string& path, const Node& n
     }
 }
 
+void read_broker_addresses(Listener& into, const std::string& path, const Node& node,
+                           Reporter& out) {
+    constexpr const char* kHint = "use entries like {id: 0, advertised: \"192.0.2.17:9094\"}";
+    if (!wants(Kind::sequence, path, node, out, kHint)) {
+        return;
+    }
+    for (std::size_t i = 0; i < node.items.size(); ++i) {
+        const auto& item = node.items[i];
+        const auto place = fmt::format("{}[{}]", path, i);
+        const auto* const id = item.find("id");
+        const auto* const address = item.find("advertised");
+        if (id == nullptr || address == nullptr || item.entries.size() != 2) {
+            out.add(item.position, place,
+                    "an entry must have the keys id and advertised, and no other", kHint);
+            continue;
+        }
+        int broker = 0;
+        read_integer(broker, place + ".id", *id, out);
+        if (into.brokers.contains(broker)) {
+            out.add(id->position, place + ".id", fmt::format("broker {} appears twice", broker),
+                    "give each broker one entry");
+        }
+        read_string(into.brokers[broker], place + ".advertised", *address, out);
+    }
+}
+
 void read_of_listener(Listener& into, const std::string& listener, const yaml::Entry& entry,
                       Reporter& out) {
-    static const std::vector<std::string> kKeys{"name", "port",           "type",     "advertised",
-                                                "tls",  "authentication", "bootstrap"};
+    static const std::vector<std::string> kKeys{"name",       "port",         "type",
+                                                "advertised", "tls",          "authentication",
+                                                "bootstrap",  "certificates", "brokers"};
     const auto path = listener + "." + entry.key;
     if (entry.key == "port") {
         read_integer(into.port, path, entry.value, out);
@@ -110,6 +137,10 @@ void read_of_listener(Listener& into, const std::string& listener, const yaml::E
         read_authentications(into, path, entry.value, out);
     } else if (entry.key == "bootstrap") {
         read_string(into.bootstrap, path, entry.value, out);
+    } else if (entry.key == "certificates") {
+        read_string(into.certificates, path, entry.value, out);
+    } else if (entry.key == "brokers") {
+        read_broker_addresses(into, path, entry.value, out);
     } else {
         const auto near = nearest(entry.key, kKeys);
         out.add(entry.position, path, "unknown key",

@@ -1,6 +1,9 @@
 // A node's own certificate, where its folder has it.
 #pragma once
 
+#include <string>
+#include <string_view>
+
 #include "common/cluster/node_folder.hpp"
 #include "common/tls/context.hpp"
 
@@ -10,6 +13,15 @@ namespace ballast::tls {
 // node: that with its key, and whose certificates count there.
 constexpr const char* kClientsPair = "clients.pem";
 constexpr const char* kClientsAuthority = "clients-ca.pem";
+
+// The same two files of a listener that has its own certificate.
+inline constexpr std::string_view kListenerFiles = "listener.of-";
+inline std::string listener_pair(const std::string& listener) {
+    return std::string(kListenerFiles) + listener + ".pem";
+}
+inline std::string listener_authority(const std::string& listener) {
+    return std::string(kListenerFiles) + listener + "-ca.pem";
+}
 
 inline Files files_of(const NodeFolder& folders) {
     return {

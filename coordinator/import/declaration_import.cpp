@@ -9,21 +9,12 @@
 #include "common/base/text.hpp"
 #include "common/yaml/yaml.hpp"
 #include "coordinator/admin/topics/refusals.hpp"
+#include "coordinator/import/strimzi_values.hpp"
 
 namespace ballast {
 namespace {
 
 using yaml::Node;
-
-// An empty node if the path does not exist.
-const Node& below(const Node& node, std::initializer_list<std::string_view> path) {
-    static const Node kNothing;
-    const auto* at = &node;
-    for (const auto key : path) {
-        at = at == nullptr ? nullptr : at->find(key);
-    }
-    return at == nullptr ? kNothing : *at;
-}
 
 // "DescribeConfigs" becomes "describe-configs", or with '_' "describe_configs".
 std::string separated_words(std::string_view camel, char separator) {
@@ -85,6 +76,16 @@ class ResourceReader {
             note_other_fields(resource, spec);
             return kind == "KafkaTopic" ? read_strimzi_topic(name, spec) : read_user(name, spec);
         }
+        if (kind == "Kafka" || kind == "KafkaNodePool") {
+            const auto resource = kind + " " + name;
+            if (!into_.wants_values) {
+                into_.left_out.push_back(
+                    resource + ": --helm-values converts its listeners, metrics rules and labels");
+            } else if (is_of_chosen_cluster(resource, below(root, {"metadata"}))) {
+                import_chart_values(resource, below(root, {"spec"}), into_.values, into_.left_out);
+            }
+            return {};
+        }
         if (!kind.empty()) {
             into_.left_out.push_back(
                 fmt::format("{} {}: only KafkaTopic and KafkaUser are imported", kind, name));
@@ -101,7 +102,9 @@ class ResourceReader {
     ImportedDeclarations& into_;
 
     bool is_of_chosen_cluster(const std::string& resource, const Node& metadata) {
-        const auto& label = below(metadata, {"labels", "strimzi.io/cluster"}).text;
+        const auto& label = resource.starts_with("Kafka ")
+                                ? below(metadata, {"name"}).text
+                                : below(metadata, {"labels", "strimzi.io/cluster"}).text;
         const auto& space = below(metadata, {"namespace"}).text;
         const auto cluster = space.empty() ? label : space + "/" + label;
         const auto& chosen = into_.chosen_cluster;
@@ -124,7 +127,11 @@ class ResourceReader {
         for (const auto& entry : spec.entries) {
             if (std::ranges::count(kImported, entry.key) == 0) {
                 into_.left_out.push_back(fmt::format(
-                    "spec.{} of {}: declarations have no such field", entry.key, resource));
+                    "spec.{} of {}: declarations have no such field{}", entry.key, resource,
+                    entry.value.find("secret") == nullptr
+                        ? ""
+                        : "; to write the Secret to another namespace, give the user `secret: "
+                          "{namespace, name}` in the chart's values"));
             }
         }
     }

@@ -1,6 +1,8 @@
 // Reads Strimzi's KafkaTopic and KafkaUser resources, and `provisioning.topics` of Bitnami's chart.
 #pragma once
 
+#include <json/value.h>
+
 #include <set>
 #include <string>
 #include <string_view>
@@ -19,6 +21,8 @@ struct ImportedDeclarations {
     // Each is NAME, or NAMESPACE/NAME if its resources have a namespace.
     std::set<std::string> clusters = {};
     std::set<std::string> other_clusters = {};  // These were not chosen.
+    bool wants_values = false;  // Kafka and KafkaNodePool resources are converted too.
+    Json::Value values = {};    // for the Helm chart
 };
 
 // Whether the text is one of these files rather than a properties file.

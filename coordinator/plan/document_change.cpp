@@ -12,6 +12,8 @@
 #include "common/document/config_review.hpp"
 #include "common/document/config_values.hpp"
 #include "common/document/listener_pairs.hpp"
+#include "common/document/listeners.hpp"
+#include "common/document/members.hpp"
 #include "common/document/pools.hpp"
 #include "common/document/protocol_version.hpp"
 #include "common/document/role_settings.hpp"
@@ -77,14 +79,24 @@ bool restarts_node(const DocumentChange::Difference& difference, const NodeView&
             is_for_controllers(difference.parts.key));
 }
 
+bool uses_new_listener_keys(const document::Document& document) {
+    return std::ranges::any_of(document.kafka.listeners, [](const document::Listener& listener) {
+        return !listener.certificates.empty() || !listener.brokers.empty() ||
+               listener.type == "clusterip";
+    });
+}
+
 // An older agent would accept these keys, but go on with the previous values.
-std::optional<Blocker> old_agent_blocker(const DocumentChange& change, const ClusterView& view) {
+std::optional<Blocker> old_agent_blocker(const DocumentChange& change, const document::Document& to,
+                                         const ClusterView& view) {
     for (const auto& difference : change.differences) {
         const auto& key = difference.parts.key;
         // Such an agent could not read the configuration at all.
         const auto old = std::ranges::find_if(
             view.nodes, [](const NodeView& node) { return node.heard && !node.symptoms; });
-        if (key.starts_with("healing.slowBroker.") && old != view.nodes.end()) {
+        const bool is_new = key.starts_with("healing.slowBroker.") ||
+                            (key.starts_with("kafka.listeners") && uses_new_listener_keys(to));
+        if (is_new && old != view.nodes.end()) {
             return Blocker{.code = "NOT_WHILE_IT_RUNS",
                            .message = fmt::format(
                                "{}: the agent of {} is too old for this key; first {}", key,
@@ -282,7 +294,9 @@ DocumentChange compare_documents(const document::Document& from, const document:
     for (auto& parts : document::changes(from, to)) {
         auto what = document::to_string(parts);
         auto rule = rule_for(parts.key, view.own.deployment);
-        if (rule.restarts == "controller" && is_combined(to)) {
+        const auto broker = document::broker_of_address_key(parts.key);
+        if ((rule.restarts == "controller" && is_combined(to)) ||
+            (broker && std::ranges::count(ids_of(to, Role::kafka), *broker) == 0)) {
             rule.restarts = "none";
         } else if (parts.key == "controllers.replicas" && is_combined(from)) {
             rule.refusal =
@@ -337,7 +351,7 @@ DocumentChange compare_documents(const document::Document& from, const document:
     }
     for (auto blocker :
          {protocol_blocker(from, to), version_blocker(from, to), zookeeper_blocker(from, to),
-          controller_switch_refusal(from, to, view), old_agent_blocker(change, view),
+          controller_switch_refusal(from, to, view), old_agent_blocker(change, to, view),
           listener_pair_blocker(from, to, view), buffer_blocker(from, to, view)}) {
         if (blocker) {
             change.refused.push_back(*std::move(blocker));
@@ -351,6 +365,7 @@ DocumentChange compare_documents(const document::Document& from, const document:
             "its other name, as after a switch of tls.replication; this change restarts the nodes "
             "with them");
     }
+    std::ranges::move(truststore_notes(from, to), std::back_inserter(change.warnings));
     if (const auto blocked = blocked_by_default_min_isr(from, to, view); blocked.count > 0) {
         change.blocks_writes = fmt::format(
             "with this min.insync.replicas, writes with acks=all to {} would fail, because too few "

@@ -97,6 +97,22 @@ std::vector<std::string> cut_off_listeners(const Document& from, const Document&
     return names;
 }
 
+std::vector<std::string> truststore_notes(const Document& from, const Document& to) {
+    std::vector<std::string> notes;
+    for (const auto& now : to.kafka.listeners) {
+        const auto old = std::ranges::find(from.kafka.listeners, now.name, &Listener::name);
+        const auto& source = presented_certificates(now, to.security);
+        if (old != from.kafka.listeners.end() && old->tls && now.tls &&
+            presented_certificates(*old, from.security) != source) {
+            notes.push_back(fmt::format(
+                "listener {} will present the certificate {}; unless its clients already trust "
+                "that CA, add it to their truststores first",
+                now.name, source.empty() ? "of the cluster's CA" : "from " + source));
+        }
+    }
+    return notes;
+}
+
 bool is_less_secure(std::string_view key, const Document& from, const Document& to) {
     return (key == "kafka.listeners" && opens_a_listener(from, to)) ||
            (key == "tls.replication" && !to.security.replication_tls) ||

@@ -15,6 +15,10 @@ namespace ballast::coordinator {
 std::vector<std::string> cut_off_listeners(const document::Document& from,
                                            const document::Document& to);
 
+// A warning for each TLS listener whose certificate may come from another CA afterwards.
+std::vector<std::string> truststore_notes(const document::Document& from,
+                                          const document::Document& to);
+
 // Whether the change of this key lets somebody in, or do something, who could not before.
 bool is_less_secure(std::string_view key, const document::Document& from,
                     const document::Document& to);

@@ -15,10 +15,11 @@ SKIPPED = 77
 
 def find_helm():
     """On the path, or where tests/k8s/build puts it."""
-    built = pathlib.Path(os.environ.get("BALLAST_K8S", pathlib.Path.home() / ".cache/ballast-k8s")) / "bin/helm"
-    helm = shutil.which("helm") or (built if built.exists() else None)
+    name = os.environ.get("BALLAST_HELM", "helm")
+    built = pathlib.Path(os.environ.get("BALLAST_K8S", pathlib.Path.home() / ".cache/ballast-k8s")) / "bin" / name
+    helm = shutil.which(name) or (built if built.exists() else None)
     if not helm:
-        print("skipped: there is no helm, and tests/k8s/build was not run")
+        print(f"skipped: there is no {name}, and tests/k8s/build was not run")
         sys.exit(SKIPPED)
     return helm
 

@@ -17,6 +17,7 @@ AUTHENTICATION = LISTENER + ",kafka.listeners[0].authentication"
 PROVIDERS = ("kerberos.realm=EXAMPLE.ORG,kerberos.keytab=/secrets/keytab,"
              "oauth.issuer=https://login.invalid,oauth.keys=https://login.invalid/keys,oauth.audience=kafka")
 
+OWN_BROKER = LISTENER.replace("internal", "clusterip") + ",kafka.listeners[0].brokers[0].id=0,kafka.listeners[0].brokers[0]."
 POOL = "kafka.pools[0].name=large,kafka.pools[0].replicas=3,kafka.pools[0].storage.size=1Gi,kafka.pools[0].firstId="
 
 # Spellings that cluster.yaml accepts.
@@ -59,6 +60,15 @@ REFUSED = [
     (LISTENER.replace("internal", "tlsroute") + ",kafka.listeners[0].advertised=b-{id}:443", "missing property 'parentRefs'"),
     ("kafka.storage.volumes[0].name=data,kafka.storage.volumes[0].size=1Gi", "'/kafka/storage/volumes/0/name'"),
     ("users[0].name=a,users[0].passwordSecret.key=b", "'/users/0/passwordSecret': missing property 'name'"),
+    (f"{LISTENER},kafka.listeners[0].certificates=/secrets/public", "add that name to kafka.secrets"),
+    (OWN_BROKER + "advertised=a:1", "broker 1 has no address on the listener a"),
+    (OWN_BROKER + "nodePort=30001", "cannot have nodePort, which needs the type loadbalancer or nodeport"),
+    (OWN_BROKER + "loadBalancerIP=here", "'/kafka/listeners/0/brokers/0/loadBalancerIP'"),
+    (OWN_BROKER + "advertised=a:1,kafka.listeners[0].brokers[1].id=0", "two entries for one broker"),
+    ("users[0].name=a,users[0].secret.name=b", "missing property 'namespace'"),
+    ("users[0].name=a,users[0].authentication=external,users[0].secret.name=b,users[0].secret.namespace=c", "a is external"),
+    ("metrics.rules.kafka.configMap=a", "missing property 'key'"),
+    ("kafka.storage.labels.a=b c", "'/kafka/storage/labels/a'"),
     ("kafka.storage.size=10", "'/kafka/storage/size'"),
     ("kafka.config.a.b=3", "'/kafka/config/a'"),
     ("logging.level=LOUD", "'/logging/level': value must be one of"),

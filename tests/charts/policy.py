@@ -98,8 +98,8 @@ def volumes_exist(objects):
         yield from ((key, f"mounts {name}, which is no volume") for name in mounted - there)
         yield from ((key, f"nobody mounts {name}") for name in there - mounted)
         for volume in spec.get("volumes", []):
-            if volume["name"].startswith("secret-"):
-                continue  # of `kafka.secrets`, which others make
+            if volume["name"].startswith(("secret-", "metrics-rules-")):
+                continue  # of `kafka.secrets` and `metrics.rules`, which others make
             for kind, name in (("ConfigMap", volume.get("configMap", {}).get("name")),
                                ("Secret", volume.get("secret", {}).get("secretName"))):
                 if name and f"{kind}/{name}" not in objects and not name.endswith(MADE_LATER):
@@ -113,8 +113,8 @@ def selectors_match(objects):
         selector = item.get("spec", {}).get("selector") or item.get("spec", {}).get("podSelector")
         if not selector or item["kind"] == "ServiceMonitor":
             continue
-        # It protects the dedicated controllers that outlive a rollback to combined mode.
-        if key == "NetworkPolicy/demo-controller" and "StatefulSet/demo-controller" not in objects:
+        # They protect the dedicated controllers that outlive a rollback to combined mode.
+        if key.endswith("-controller") and f"StatefulSet/{item['metadata']['name']}" not in objects:
             continue
         pod = selector.get("statefulset.kubernetes.io/pod-name")
         if pod:

@@ -228,7 +228,8 @@ set_tests_properties(large_cluster_test PROPERTIES LABELS "integration;slow" PRO
 
 add_test(NAME manual_test COMMAND ${own_network} ${PROJECT_SOURCE_DIR}/tests/manual/run_examples
   ${PROJECT_SOURCE_DIR}/docs/getting-started.md ${PROJECT_SOURCE_DIR}/docs/security.md)
-set_tests_properties(manual_test PROPERTIES LABELS "integration;slow" PROCESSORS 2 TIMEOUT 1200
+add_test(NAME connect_test COMMAND ${own_network} ${CMAKE_CURRENT_SOURCE_DIR}/connect_test)
+set_tests_properties(manual_test connect_test PROPERTIES LABELS "integration;slow" PROCESSORS 2 TIMEOUT 1200
   ENVIRONMENT "BALLAST_BIN=${BALLAST_BIN};JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1")
 
 # Debian 12 and 13.

@@ -8,7 +8,10 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 source "$here/rig.sh"
 # shellcheck source=tests/k8s/release.sh
 source "$here/release.sh"
-steps=(install_declared pod_settings application roll_back revoke super_user mirror rotate_ca rotate_password)
+# shellcheck source=tests/k8s/listeners.sh
+source "$here/listeners.sh"
+steps=(install_declared pod_settings application roll_back revoke super_user mirror own_certificate own_addresses
+  delivered_secret rotate_ca rotate_password)
 values=(--values "$here/applications_test.yaml")
 pods=4
 
@@ -41,7 +44,11 @@ yaml.safe_dump_all([o for o in objects if "helm.sh/hook" not in o["metadata"].ge
 
 # produce_as USER [SED]: a pod that has only the Secret writes a record, with its properties edited.
 produce_as() {
-  kube create -f - <<POD
+  produce_with default "demo-user-$1" "${2:-}"
+}
+
+produce_with() { # NAMESPACE SECRET [SED]
+  kube -n "$1" create -f - <<POD
 apiVersion: v1
 kind: Pod
 metadata: {name: application}
@@ -53,16 +60,16 @@ spec:
       command: [sh, -euc]
       args:
         - |
-          sed '${2:-}' /etc/kafka/client.properties >/tmp/client
+          sed '${3:-}' /etc/kafka/client.properties >/tmp/client
           java -XX:TieredStopAtLevel=1 -cp '/opt/kafka/libs/*:/opt/kafka/tools-libs/*' \\
             org.apache.kafka.tools.VerifiableProducer --topic orders --max-messages 1 \\
             --bootstrap-server "\$(cat /etc/kafka/bootstrap.servers)" --producer.config /tmp/client
       volumeMounts: [{name: kafka, mountPath: /etc/kafka}]
-  volumes: [{name: kafka, secret: {secretName: demo-user-$1}}]
+  volumes: [{name: kafka, secret: {secretName: $2}}]
 POD
-  says '^(Succeeded|Failed)$' kube get pod application -o 'jsonpath={.status.phase}'
-  kube logs application
-  kube delete pod application --now
+  says '^(Succeeded|Failed)$' kube -n "$1" get pod application -o 'jsonpath={.status.phase}'
+  kube -n "$1" logs application
+  kube -n "$1" delete pod application --now
 }
 
 application() {
@@ -168,6 +175,7 @@ rotate_ca() {
   check "the users' Secrets lose the old CA" says '^gone$' \
     eval "lacks '$(sed -n 3p <<<"$before")' secret_value demo-user-shop 'ca\.crt' && echo gone"
   check "an application produces with its new certificate" prints '"acked":1' produce_as shop
+  [ ! -e "$work/proxy.pid" ] || check "the public listener has not changed" presents_public_certificate
   check "clients notice nothing" clients_noticed_nothing
 }
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # A cluster under the habits of a platform team, while clients write and read: evictions, Helm's --wait,
-# --atomic and rollback, pruning, restores, and commands through a context. QUORUM is kraft or zookeeper.
+# --rollback-on-failure and rollback, pruning, restores, and commands through a context. QUORUM is kraft or zookeeper.
 # Argo CD and Velero are imitated with kubectl. The exit code is 77, "skipped", if
 # `tests/k8s/build --policies` was not run. platform_test.sh STEP... runs single steps.
 # shellcheck disable=SC2317  # functions that are called by their names
@@ -114,8 +114,8 @@ refused_values() {
   revision=$(in_node helm history demo --max 1 | awk 'END { print $1 }')
   start_clients
   before=$(node_uids)
-  check "--atomic fails with the reason, and rolls back" fails_with "failed: .*num.io.threads" \
-    helm_waits upgrade --atomic "${invalid[@]}"
+  check "--rollback-on-failure fails with the reason, and rolls back" fails_with "failed: .*num.io.threads" \
+    helm_waits upgrade --rollback-on-failure "${invalid[@]}"
   check "the release is deployed again" prints 'STATUS: deployed' in_node helm status demo
   check "--wait fails without hooks too" fails_with 'deadline exceeded|timed out' \
     helm_waits upgrade --no-hooks --timeout 20s "${invalid[@]}"
@@ -133,8 +133,8 @@ refused_values() {
 
 timeout_in_roll() {
   start_clients
-  check "--atomic gives up during a rolling restart" fails_with 'deadline exceeded|timed out' \
-    helm_waits upgrade --atomic --timeout 25s --set 'kafka.config.queued\.max\.requests=600'
+  check "--rollback-on-failure gives up during a rolling restart" fails_with 'deadline exceeded|timed out' \
+    helm_waits upgrade --rollback-on-failure --timeout 25s --set 'kafka.config.queued\.max\.requests=600'
   check "the restart is cancelled" says '^apply-.*CANCELLED' ballast operations list
   check "all brokers have the previous setting" broker_has queued.max.requests 500
   check "the next upgrade succeeds" helm_waits upgrade

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# Upgrades the release of d967b7d8, and moves its data to a broker pool with two volumes, slowly enough for
-# Helm to time out, a broker to be evicted and the move to be cancelled.
+# Upgrades the release of ab3e404b, and moves its data to a broker pool with two volumes, slowly enough for
+# Helm to time out, a broker to be evicted and the move to be cancelled. With RELEASE, it only upgrades that
+# commit and a release without pools.
 # The exit code is 77, "skipped", without root or where tests/k8s/build was not run.
 # shellcheck disable=SC2317  # functions that are called by their names
 set -euo pipefail
@@ -9,7 +10,8 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 source "$here/rig.sh"
 # shellcheck source=tests/k8s/release.sh
 source "$here/release.sh"
-steps=(released move renamed removal heap fresh old_agents)
+steps=(released move restored renamed old_image removal heap uninstall fresh)
+[ -z "${RELEASE:-}" ] || steps=(released old_agents)
 pods=5
 base=(--values "$here/cluster_test.yaml" --set 'kafka.version=4.4.0,controllers.replicas=1')
 values=("${base[@]}" --set kafka.replicas=2
@@ -22,7 +24,7 @@ pool=(--set 'kafka.replicas=0,operations.throttle=400KB/s'
 
 released() {
   local processes password
-  install_release_of d967b7d8 4.4.0
+  install_release_of "${RELEASE:-ab3e404b}" 4.4.0
   check "the released cluster is ready" ready
   # shellcheck disable=SC2016  # for the shell in the pod
   check "it has two dozen topics" kube exec deploy/demo-coordinator -- \
@@ -30,10 +32,10 @@ released() {
   check "and a user" ballast user create billing
   password=$(password_of billing)
   processes=$(jvms)
-  check "the chart is upgraded" helm_waits upgrade
+  check "Helm 4 upgrades the chart" helm_waits upgrade
   check "a rollback to the released chart succeeds" in_node helm rollback demo 1 --wait
   check "and its coordinator finds the cluster healthy" settled
-  check "the chart is upgraded again" helm_waits upgrade
+  check "the next upgrade switches to server-side apply" helm_waits upgrade --server-side=true
   check "the user has the same password" test "$password" = "$(password_of billing)"
   check "no JVM has restarted" test "$(wc -l <<<"$processes") $processes" = "4 $(jvms)"
 }
@@ -128,9 +130,45 @@ move() {
     org.apache.kafka.tools.GetOffsetShell --bootstrap-server 10.99.0.1:32110 --topic judged
 }
 
-# As Argo CD does it.
+restored() {
+  check "an upgrade changes fields of the restored objects without a conflict" helm_waits upgrade "${pool[@]}" \
+    --set 'kafka.resources.requests.cpu=90m,kafka.listeners[0].brokers[0].id=22,kafka.listeners[0].brokers[0].nodePort=32222'
+  check "and the next one takes them back" helm_waits upgrade "${pool[@]}"
+  check "the StatefulSet has kept its pods" prints '^3 3$' \
+    kube get statefulset demo-kafka-large -o 'jsonpath={.spec.replicas} {.status.readyReplicas}'
+}
+
+render() { # OPTION...
+  in_node helm template demo "$chart" --namespace default --no-hooks "${values[@]}" "$@"
+}
+
+# As Flux does it. The manager is Helm's, so that Helm can go on afterwards.
 apply_template() { # OPTION...
-  in_node helm template demo "$chart" --namespace default --no-hooks "${values[@]}" "${pool[@]}" "$@" | kube apply -f -
+  render "${pool[@]}" "$@" | kube apply --server-side --field-manager helm --force-conflicts -f -
+}
+
+# Flux deletes what its last revision had and this one lacks, unless the live object forbids it.
+flux_prunes() { # OPTION...
+  local object
+  for object in $(comm -23 <(render "${pool[@]}" | kube create --dry-run=client -o name -f - | sort) \
+    <(render "$@" | kube create --dry-run=client -o name -f - | sort)); do
+    if [ "$(kube get "$object" -o 'jsonpath={.metadata.annotations.kustomize\.toolkit\.fluxcd\.io/prune}')" = disabled ]; then
+      echo "kept $object"
+    else
+      kube delete "$object"
+    fi
+  done
+}
+
+old_image() {
+  local older=(--set 'kafka.version=3.9.2,zookeeper.replicas=0')
+  check "values with an older Kafka are applied without Helm's guard" apply_template "${older[@]}"
+  check "the coordinator restores the image" says 'kafka-4.4.0$' \
+    kube get statefulset demo-kafka-large -o 'jsonpath={.spec.template.spec.containers[0].image}'
+  render "${pool[@]}" --set image.tag=next >"$work/next.yaml"
+  check "and another image would cause no conflict" says '^fits$' \
+    eval "kube apply --server-side --field-manager helm --dry-run=server -f $work/next.yaml >/dev/null && echo fits"
+  check "an upgrade repairs the release" helm_waits upgrade "${pool[@]}"
 }
 
 renamed() {
@@ -147,6 +185,9 @@ renamed() {
   kube scale deployment demo-coordinator --replicas 0 >/dev/null
   kube patch service demo-kafka-external-{20,21,22} --patch '{"spec": {"selector": null}}' >/dev/null
   check "a renamed pool is applied without Helm's guard" apply_template --set 'kafka.pools[0].name=big'
+  check "Flux would keep the pool's StatefulSet" prints '^kept statefulset.apps/demo-kafka-large$' \
+    flux_prunes "${pool[@]}" --set 'kafka.pools[0].name=big'
+  check "and the Services of brokers that leave the values" prints '^kept service/demo-kafka-external-22$' flux_prunes
   check "the coordinator refuses it" health_tells 'the pool large still has brokers'
   check "the Services select the running brokers" \
     prints 'demo-kafka-large-22' kube get service demo-kafka-external-22 -o 'jsonpath={.spec.selector}'
@@ -168,6 +209,8 @@ removal() {
   before=$(node_uids)
   check "Helm refuses another firstId" fails_with 'must remain 20' helm_waits upgrade "${pool[@]}" --set 'kafka.pools[0].firstId=30'
   check "the CLI leaves the number of brokers to the chart" fails_with 'has broker pools' ballast scale kafka 4
+  kube delete poddisruptionbudget demo-controller >/dev/null
+  check "health names a missing budget" health_tells 'PodDisruptionBudget demo-controller is missing'
   check "Helm rolls back to the values without the pool" in_node helm rollback demo 4 --no-hooks
   coordinator_answers
   check "the coordinator refuses them" health_tells 'the pool large still has brokers'
@@ -183,11 +226,23 @@ heap() {
   check "and every node's configuration is known" lacks NODE_CONFIG ballast health
 }
 
+uninstall() {
+  local claims
+  claims=$(kube get pvc -o name)
+  check "rendered manifests have no uninstall hook" lacks clean-up in_node helm template demo "$chart" "${values[@]}" --set statusHook=always
+  in_node helm template demo "$chart" "${values[@]}" "${pool[@]}" --dry-run=server --is-upgrade -s templates/uninstall-hook.yaml >"$work/hook.yaml"
+  kube apply -f "$work/hook.yaml" >/dev/null
+  check "applied by hand, it deletes nothing" says 'still installed' kube logs job/demo-clean-up
+  kube delete -f "$work/hook.yaml" >/dev/null
+  check "Helm rolls back to the values without the pool" in_node helm rollback demo 4 --no-hooks
+  check "an uninstall deletes the pool that was kept" prints 'deleted statefulsets/demo-kafka-large' in_node helm uninstall demo
+  check "no pod or Service is left" says '^$' kube get pods,services,statefulsets --selector "$cluster" -o name
+  check "but all volume claims" test "$claims" = "$(kube get pvc -o name)"
+}
+
 fresh() {
   local pool=(--set kafka.replicas=0 --set-json "kafka.pools=[$large]")
   values=("${base[@]}")
-  check "an uninstall ends all pods, whoever owns them" in_node helm uninstall demo --wait
-  check "also those of the pool" says '^$' brokers
   remove_release
   pods=3
   check "a new cluster starts with only a pool" helm_waits install "${pool[@]}" --set 'kafka.pools[0].replicas=1'

@@ -38,7 +38,7 @@ check() {
 
 # Without hooks, Helm neither waits for the values nor fails if the coordinator refuses them.
 helm_demo() { # install or upgrade, and more options
-  in_node helm "$1" demo "$chart" --values "$here/cluster_test.yaml" --no-hooks "${@:2}" >/dev/null &&
+  in_node "${helm:-helm}" "$1" demo "$chart" --values "$here/cluster_test.yaml" --no-hooks "${@:2}" >/dev/null &&
     coordinator_answers
 }
 
@@ -46,8 +46,8 @@ helm_waits() { # VERB [OPTION...], with the test's $values
   in_node helm "$1" demo "$chart" "${values[@]}" --wait --timeout "${HELM_TIMEOUT:-600s}" "${@:2}"
 }
 
-# install_release_of COMMIT KAFKA. Both versions can have the same tag, so the released images are imported
-# under another repository.
+# install_release_of COMMIT KAFKA, with Helm 3 as its manual said. Both versions can have the same tag, so the
+# released images are imported under another repository.
 install_release_of() {
   local tree images image
   tree=$("$here/../integration/released/build" "$1")
@@ -60,7 +60,7 @@ install_release_of() {
     in_node ctr images tag --force "$image" "${image/\/ballast\//\/released\/}" >/dev/null
   done
   "$here/load" "$2"
-  chart=$tree/charts/ballast helm_demo install "${values[@]}" --set image.repository=released,image.pullPolicy=Never
+  helm=helm3 chart=$tree/charts/ballast helm_demo install "${values[@]}" --set image.repository=released,image.pullPolicy=Never
 }
 
 jvms() {
@@ -289,6 +289,7 @@ on_exit() {
     fi
   fi
   [ -z "${clients:-}" ] || pkill -KILL --parent "$clients" || true
+  [ ! -e "$work/proxy.pid" ] || kill "$(cat "$work/proxy.pid")" || true
   [ "$was_up" = yes ] || "$here/down"
   rm -rf "$work"
 }

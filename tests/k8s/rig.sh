@@ -4,7 +4,7 @@
 RIG_HOME=${BALLAST_K8S:-$HOME/.cache/ballast-k8s}
 RIG_BIN=$RIG_HOME/bin
 RIG_RUN=$RIG_HOME/run # all that one node leaves, gone after `down`
-RIG_PROGRAMS=(kube-apiserver kube-controller-manager kube-scheduler kubelet kube-proxy kubectl helm coredns)
+RIG_PROGRAMS=(kube-apiserver kube-controller-manager kube-scheduler kubelet kube-proxy kubectl helm helm3 coredns)
 RIG_PACKAGES=(etcd-server containerd runc containernetworking-plugins conntrack iptables iproute2 ipset)
 
 die() {

@@ -27,7 +27,7 @@ packages_for() {
     browser) say chromium chromium-driver python3-selenium ;;
     kerberos) say krb5-kdc krb5-admin-server krb5-user libsasl2-modules-gssapi-mit ;;
     schemathesis) say python3-venv ;;
-    faketime | jq | kcat | nftables | debootstrap | qemu-user-static | skopeo) say "$1" ;;
+    faketime | haproxy | jq | kcat | nftables | debootstrap | qemu-user-static | skopeo) say "$1" ;;
     ansible) say ansible-core ;;
     systemd) ! is_root || say systemd-container ;;
     slow-links) ! is_root || say vde-switch vde-wirefilter ;;
@@ -46,6 +46,10 @@ fetch_for() {
       fetch_kafka_with_tools "$KAFKA_WITHOUT_ZOOKEEPER"
       ;;
     mirror-maker) fetch_mirror_maker ;;
+    connect)
+      fetch_jars "$BALLAST_CACHE/connect/libs" org.apache.kafka:connect-{file,runtime}:4.1.0 \
+        org.apache.logging.log4j:log4j-{slf4j-impl,core}:2.24.3
+      ;;
     streams)
       fetch_jars "$BALLAST_CACHE/kafka/$KAFKA_WITHOUT_ZOOKEEPER/streams-libs" \
         "org.apache.kafka:kafka-streams:$KAFKA_WITHOUT_ZOOKEEPER"

@@ -133,3 +133,26 @@ securityContext:
 - {name: {{ $name }}, port: {{ $port }}, targetPort: {{ $name }}}
 {{- end }}
 {{- end }}
+
+{{/* These take the root and keys of metrics.rules. A ConfigMap that is missing stops no pod. */}}
+{{- define "ballast.rules_config_maps" -}}
+{{- $names := list -}}
+{{- range rest . -}}
+{{- with get (((first $).Values.metrics).rules | default dict) . -}}
+{{- $names = append $names .configMap -}}
+{{- end -}}
+{{- end -}}
+{{- uniq $names | toJson -}}
+{{- end }}
+
+{{- define "ballast.rules_volumes" -}}
+{{- range $index, $name := include "ballast.rules_config_maps" . | fromJsonArray }}
+- {name: metrics-rules-{{ $index }}, configMap: {name: {{ quote $name }}, optional: true}}
+{{- end }}
+{{- end }}
+
+{{- define "ballast.rules_mounts" -}}
+{{- range $index, $name := include "ballast.rules_config_maps" . | fromJsonArray }}
+- {name: metrics-rules-{{ $index }}, mountPath: /metrics-rules/{{ $name }}, readOnly: true}
+{{- end }}
+{{- end }}

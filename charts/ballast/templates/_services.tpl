@@ -1,3 +1,35 @@
+{{/* Takes a listener, and maps each ID in its `brokers` to the entry. */}}
+{{- define "ballast.listener_brokers" -}}
+{{- $entries := dict -}}
+{{- range .brokers -}}
+{{- $_ := set $entries (toString (int .id)) . -}}
+{{- end -}}
+{{- toJson $entries -}}
+{{- end }}
+
+{{/* Takes the root and a listener. Fails for values that would have no effect, or cannot work. */}}
+{{- define "ballast.check_listener" -}}
+{{- $listener := last . -}}
+{{- $place := printf "kafka.listeners: the listener %s" $listener.name -}}
+{{- $secret := regexFind "^/secrets/[^/{]+" ($listener.certificates | default "") | base -}}
+{{- if and (ne $secret ".") (not (has $secret ((first .).Values.kafka.secrets | default list))) -}}
+{{- fail (printf "%s takes its certificate from the Secret %s; add that name to kafka.secrets" $place $secret) -}}
+{{- end -}}
+{{- if ne (len ($listener.brokers | default list)) (len (include "ballast.listener_brokers" $listener | fromJson)) -}}
+{{- fail (printf "%s has two entries for one broker in `brokers`; merge them" $place) -}}
+{{- end -}}
+{{- $balancer := list "loadbalancer" -}}
+{{- $ported := list "loadbalancer" "nodeport" -}}
+{{- $types := dict "loadBalancerIP" $balancer "bootstrapLoadBalancerIP" $balancer "allocateLoadBalancerNodePorts" $balancer "nodePort" $ported "bootstrapNodePort" $ported "annotations" (concat $ported (list "clusterip" "tlsroute")) -}}
+{{- range append ($listener.brokers | default list) (omit $listener "annotations") -}}
+{{- range $key := keys . -}}
+{{- if and (hasKey $types $key) (not (has $listener.type (get $types $key))) -}}
+{{- fail (printf "%s cannot have %s, which needs the type %s" $place $key (join " or " (get $types $key))) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- end }}
+
 {{/* A Service of an external listener, and its TLSRoute. It takes a dict with root, listener and
 id and pod. The bootstrap Service has no id. Without a pod, the coordinator sets the selector. */}}
 {{- define "ballast.listener_service" -}}
@@ -6,7 +38,12 @@ id and pod. The bootstrap Service has no id. Without a pod, the coordinator sets
 {{- $is_broker := hasKey . "id" -}}
 {{- $id := toString .id -}}
 {{- $suffix := printf "kafka-%s%s" $listener.name ($is_broker | ternary (print "-" $id) "") -}}
-{{- $address := $is_broker | ternary $listener.advertised ($listener.bootstrap | default "") | replace "{id}" $id | replace "{port}" (toString $listener.port) -}}
+{{- $own := $is_broker | ternary (get (include "ballast.listener_brokers" $listener | fromJson) $id) dict | default dict -}}
+{{- $values := $is_broker | ternary $own (dict "loadBalancerIP" $listener.bootstrapLoadBalancerIP "nodePort" $listener.bootstrapNodePort) -}}
+{{- $address := $is_broker | ternary ($own.advertised | default $listener.advertised) $listener.bootstrap | default "" | replace "{id}" $id | replace "{port}" (toString $listener.port) -}}
+{{- if and $is_broker (not $address) -}}
+{{- fail (printf "kafka.listeners: broker %s has no address on the listener %s; add {id: %s, advertised: \"HOST:PORT\"} to its `brokers`, or set `advertised` for all brokers" $id $listener.name $id) -}}
+{{- end -}}
 {{- $type := $address | empty | ternary "name" $listener.type -}}
 {{- $port := 0 -}}
 {{- range splitList ":" $address | last | splitList "+" -}}
@@ -18,15 +55,21 @@ kind: Service
 metadata:
   {{- include "ballast.metadata" (list $root "kafka" $suffix) | nindent 2 }}
     ballast.dev/listener-type: {{ $type }}
-  {{- with $is_broker | ternary $listener.annotations $listener.bootstrapAnnotations }}
+    {{- if or $own $values.nodePort }}
+    ballast.dev/broker-values: "true"
+    {{- end }}
+  {{- with mergeOverwrite (dict) ($is_broker | ternary $listener.annotations $listener.bootstrapAnnotations | default dict) ($own.annotations | default dict) }}
   annotations:
     {{- toYaml . | replace "{id}" $id | nindent 4 }}
   {{- end }}
 spec:
   type: {{ get (dict "nodeport" "NodePort" "loadbalancer" "LoadBalancer") $type | default "ClusterIP" }}
   {{- if eq $type "loadbalancer" }}
-  {{- with pick $listener "loadBalancerSourceRanges" "loadBalancerClass" }}
+  {{- with pick $listener "loadBalancerSourceRanges" "loadBalancerClass" "allocateLoadBalancerNodePorts" }}
   {{- toYaml . | nindent 2 }}
+  {{- end }}
+  {{- with $values.loadBalancerIP }}
+  loadBalancerIP: {{ quote . }}
   {{- end }}
   {{- end }}
   {{- with and (has $type (list "nodeport" "loadbalancer")) $listener.externalTrafficPolicy }}
@@ -44,9 +87,9 @@ spec:
   {{- end }}
   ports:
     {{- if eq $type "nodeport" }}
-    - {name: {{ $listener.name }}, port: {{ $listener.port }}, nodePort: {{ $port }}}
+    - {name: {{ $listener.name }}, port: {{ $listener.port }}, nodePort: {{ $values.nodePort | default $port | int }}}
     {{- else if eq $type "loadbalancer" }}
-    - {name: {{ $listener.name }}, port: {{ $port }}, targetPort: {{ $listener.port }}}
+    - {name: {{ $listener.name }}, port: {{ $port }}, targetPort: {{ $listener.port }}{{ with $values.nodePort }}, nodePort: {{ int . }}{{ end }}}
     {{- else }}
     - {name: {{ $listener.name }}, port: {{ $listener.port }}}
     {{- end }}

@@ -28,6 +28,7 @@ spec:
     {{- end }}
     {{- end }}
 {{- range $listener := .Values.kafka.listeners }}
+{{- include "ballast.check_listener" (list $ $listener) }}
 {{- if ne .type "internal" }}
 {{- $bootstrap := printf "%s-kafka-%s" $name .name }}
 {{- if ne .name "bootstrap" }}
@@ -39,7 +40,10 @@ spec:
 {{- $pods := include "ballast.broker_pods" $ | fromJson }}
 {{- range $service, $live := $in_use }}
 {{- with regexFind "^[0-9]+$" (trimPrefix (print $bootstrap "-") $service) }}
+{{- /* A leaving broker keeps its own address and annotations, although the values have dropped them. */}}
+{{- if and $listener.advertised (not (dig "labels" "ballast.dev/broker-values" "" $live.metadata)) }}
 {{- $pods = merge $pods (dict . (dig "selector" "statefulset.kubernetes.io/pod-name" "" $live.spec)) }}
+{{- end }}
 {{- end }}
 {{- end }}
 {{- range $id, $pod := eq .type "name" | ternary dict $pods }}
@@ -48,7 +52,7 @@ spec:
 {{- end }}
 {{- end }}
 {{- end }}
-{{- /* Those of a listener that the values no longer have. */}}
+{{- /* Those of a listener or broker that the values no longer have. */}}
 {{- range $service, $live := omit $in_use (printf "%s-kafka-bootstrap" $name) }}
 ---
 apiVersion: v1
@@ -59,8 +63,8 @@ metadata:
   labels:
     {{- toYaml $live.metadata.labels | nindent 4 }}
   annotations:
-    {{- omit $live.metadata.annotations "ballast.dev/in-use" "helm.sh/resource-policy" "argocd.argoproj.io/sync-options" | toYaml | nindent 4 }}
+    {{- omit $live.metadata.annotations "ballast.dev/in-use" "helm.sh/resource-policy" "argocd.argoproj.io/sync-options" "kustomize.toolkit.fluxcd.io/prune" "ballast.dev/field-owners" | toYaml | nindent 4 }}
 spec:
-  {{- pick $live.spec "type" "selector" "ports" "publishNotReadyAddresses" "loadBalancerSourceRanges" "loadBalancerClass" "externalTrafficPolicy" | toYaml | nindent 2 }}
+  {{- pick $live.spec "type" "selector" "ports" "publishNotReadyAddresses" "loadBalancerSourceRanges" "loadBalancerClass" "externalTrafficPolicy" "loadBalancerIP" "allocateLoadBalancerNodePorts" | toYaml | nindent 2 }}
 {{- end }}
 {{- end }}

@@ -7,9 +7,22 @@
 {{- $_ := set $document $section . -}}
 {{- end -}}
 {{- end -}}
+{{- range $role, $rules := (.Values.metrics).rules -}}
+{{- $_ := merge $document (dict "metrics" (dict "rules" (dict $role (printf "/metrics-rules/%s/%s" $rules.configMap $rules.key)))) -}}
+{{- end -}}
 {{- $users := list -}}
+{{- $deliveries := dict -}}
 {{- range $index, $user := .Values.users -}}
-{{- $declared := omit $user "passwordSecret" -}}
+{{- $declared := omit $user "passwordSecret" "secret" -}}
+{{- range kindIs "map" $user.secret | ternary (list $user.secret) $user.secret -}}
+{{- $target := printf "%s %s" .namespace .name -}}
+{{- if eq (lower ($user.authentication | default "")) "external" -}}
+{{- fail (printf "users: %s is external, so Ballast has no credentials to write to its `secret`" $user.name) -}}
+{{- else if hasKey $deliveries $target -}}
+{{- fail (printf "users: the Secret %s in the namespace %s is named twice; give each user its own" .name .namespace) -}}
+{{- end -}}
+{{- $_ := set $deliveries $target $user.name -}}
+{{- end -}}
 {{- if $user.passwordSecret -}}
 {{- $_ := set $declared "passwordFile" (printf "/passwords/%s/password" (include "ballast.user_secret" (list $ $user.name))) -}}
 {{- end -}}
@@ -47,7 +60,13 @@
 {{- with $values.listeners -}}
 {{- $listeners := list -}}
 {{- range . -}}
-{{- $listeners = append $listeners (omit . "annotations" "bootstrapAnnotations" "loadBalancerSourceRanges" "loadBalancerClass" "externalTrafficPolicy" "parentRefs") -}}
+{{- $listener := pick . "name" "port" "type" "advertised" "tls" "authentication" "bootstrap" "certificates" -}}
+{{- range .brokers -}}
+{{- if .advertised -}}
+{{- $_ := set $listener "brokers" (append ($listener.brokers | default list) (pick . "id" "advertised")) -}}
+{{- end -}}
+{{- end -}}
+{{- $listeners = append $listeners $listener -}}
 {{- end -}}
 {{- $_ := set $part "listeners" $listeners -}}
 {{- end -}}
@@ -87,4 +106,10 @@ data:
       {{ toJson $node }}
     {{- end }}
     ]}
+  {{- with $deliveries }}
+  deliveries: |
+    {{- range $target, $user := . }}
+    {{ $target }} {{ $user }}
+    {{- end }}
+  {{- end }}
 {{- end }}

@@ -2,7 +2,10 @@
 {{- $name := include "ballast.name" . -}}
 {{- $part := list . "coordinator" -}}
 {{- $values := .Values.coordinator -}}
-{{- $certificates := regexFind "^/secrets/[^/{]+$" ((.Values.tls).certificates | default "") }}
+{{- $certificates := list -}}
+{{- range prepend (.Values.kafka.listeners | default list) (.Values.tls | default dict) -}}
+{{- $certificates = append $certificates (regexFind "^/secrets/[^/{]+$" (.certificates | default "")) | compact | uniq -}}
+{{- end }}
 apiVersion: v1
 kind: Service
 metadata:
@@ -70,9 +73,10 @@ spec:
             - {name: cluster, mountPath: /cluster}
             - {name: tmp, mountPath: /tmp}
             - {name: secret-passwords, mountPath: /passwords, readOnly: true}
-            {{- with $certificates }}
-            - {name: secret-ca, mountPath: {{ . }}, readOnly: true}
+            {{- range $index, $path := $certificates }}
+            - {name: secret-ca-{{ $index }}, mountPath: {{ $path }}, readOnly: true}
             {{- end }}
+            {{- include "ballast.rules_mounts" (list $ "kafka" "zookeeper") | nindent 12 }}
             {{- include "ballast.more" $values.extraVolumeMounts | nindent 12 }}
         {{- include "ballast.more" $values.sidecars | nindent 8 }}
       volumes:
@@ -94,9 +98,10 @@ spec:
                   items: [{key: {{ .key | default "password" | quote }}, path: {{ include "ballast.user_secret" (list $ $user.name) }}/password}]
               {{- end }}
               {{- end }}
-        {{- with $certificates }}
-        - name: secret-ca # for the Secrets of the users; the key stays with the brokers
-          secret: {secretName: {{ base . }}, optional: true, items: [{key: ca.crt, path: ca.crt}]}
+        {{- include "ballast.rules_volumes" (list $ "kafka" "zookeeper") | nindent 8 }}
+        {{- range $index, $path := $certificates }}
+        - name: secret-ca-{{ $index }} # for the Secrets of the users; the key stays with the brokers
+          secret: {secretName: {{ base $path }}, optional: true, items: [{key: ca.crt, path: ca.crt}]}
         {{- end }}
         {{- include "ballast.more" $values.extraVolumes | nindent 8 }}
 {{- end }}

@@ -3,8 +3,8 @@
 {{- if .Values.networkPolicy.enabled }}
 {{- $cluster := dict "app.kubernetes.io/name" "ballast" "app.kubernetes.io/instance" (include "ballast.name" .) }}
 {{- $roles := include "ballast.roles" . | fromYaml }}
-{{- /* Dedicated controllers outlive a rollback to combined mode, and still need their policy. */ -}}
-{{- if not $roles.zookeeper }}{{ $_ := set $roles "controller" 100 }}{{ end }}
+{{- /* Controllers outlive a rollback or the cleanup of a failed upgrade, and still need theirs. */ -}}
+{{- $_ := set $roles "controller" 100 }}
 {{- range $part := append (keys $roles | sortAlpha) "coordinator" }}
 {{- $ports := include "ballast.ports" $part | fromYaml }}
 ---

@@ -38,6 +38,7 @@
 {{- $class = $named_class | default $class }}
 {{- $annotations = $annotations | default $.Values.kafka.storage.annotations }}
 {{- end }}
+{{- $rules := list $ (eq $role "zookeeper" | ternary "zookeeper" "kafka") }}
 {{- $logs_in := and (eq $role "kafka") (eq "kubernetes" (dig "vault" "login" "" ($.Values.secrets | default dict))) }}
 {{- if not .root.Pool }}
 ---
@@ -62,6 +63,12 @@ metadata:
   annotations:
     ballast.dev/replicas: {{ $values.replicas | quote }}
     ballast.dev/storage: {{ $values.storage.size | quote }}
+    {{- if $.Values.pdb.create }}
+    ballast.dev/budgets: "true"
+    {{- end }}
+    {{- with $values.storage.labels | default (and .root.Pool $.Values.kafka.storage.labels) }}
+    ballast.dev/claim-labels: {{ omit . "app.kubernetes.io/name" "app.kubernetes.io/instance" "app.kubernetes.io/component" "ballast.dev/pool" "ballast.dev/first-id" | toJson | quote }}
+    {{- end }}
     {{- range $values.storage.volumes }}
     ballast.dev/storage-{{ .name }}: {{ .size | quote }}
     {{- end }}
@@ -180,6 +187,7 @@ spec:
             {{- if $logs_in }}
             - {name: vault, mountPath: /var/run/secrets/vault, readOnly: true}
             {{- end }}
+            {{- include "ballast.rules_mounts" $rules | nindent 12 }}
             {{- include "ballast.more" $values.extraVolumeMounts | nindent 12 }}
         {{- include "ballast.more" $values.sidecars | nindent 8 }}
       volumes:
@@ -202,6 +210,7 @@ spec:
           projected:
             sources: [{serviceAccountToken: {path: token, audience: vault, expirationSeconds: 600}}]
         {{- end }}
+        {{- include "ballast.rules_volumes" $rules | nindent 8 }}
         {{- include "ballast.more" $values.extraVolumes | nindent 8 }}
   volumeClaimTemplates:
     {{- range $volumes }}

@@ -1,6 +1,7 @@
 {{- if include "ballast.enabled" . }}
 {{- if .Values.pdb.create }}
-{{- range $role := include "ballast.roles" . | fromYaml | keys | sortAlpha }}
+{{- /* Controllers outlive a rollback or the cleanup of a failed upgrade, and still need theirs. */ -}}
+{{- range $role := set (include "ballast.roles" . | fromYaml) "controller" 100 | keys | sortAlpha }}
 ---
 # The coordinator sets maxUnavailable: 1 while the role can spare a pod, and 0 otherwise.
 apiVersion: policy/v1

@@ -27,16 +27,32 @@
 namespace ballast {
 namespace {
 
+TlsPort port_of(const document::Listener& listener, const NodeIdentity& node) {
+    const auto at = listening_endpoint(listener, node.address, node.id);
+    return {.name = listener.name, .address = node.address, .port = at.port};
+}
+
+// Without those that have their own certificate.
 std::vector<TlsPort> listeners_with_tls(const document::Document& document,
                                         const NodeIdentity& node) {
     std::vector<TlsPort> ports;
     for (const auto& listener : document.kafka.listeners) {
-        if (listener.tls) {
-            const auto at = listening_endpoint(listener, node.address, node.id);
-            ports.push_back({.name = listener.name, .address = node.address, .port = at.port});
+        if (listener.tls && listener.certificates.empty()) {
+            ports.push_back(port_of(listener, node));
         }
     }
     return ports;
+}
+
+KeptCertificate certificate_of(const document::Listener& listener, const NodeIdentity& node) {
+    const auto files = tls::files_in(document::path_for(listener.certificates, node.name));
+    const bool is_converted = tls::is_java_store(files.certificate);
+    return {.whose = fmt::format("{}, for listener {}", node.name, listener.name),
+            .file = is_converted ? node.secrets_dir / tls::listener_pair(listener.name)
+                                 : files.certificate,
+            .authority =
+                is_converted ? node.secrets_dir / tls::listener_authority(listener.name) : files.ca,
+            .ports = {port_of(listener, node)}};
 }
 
 void ask_ports(const tls::Files& client, std::vector<KeptCertificate>& certificates) {
@@ -119,6 +135,11 @@ std::vector<KeptCertificate> kept_certificates(const ClusterFolder& folder,
                  .authority = is_fetched ? node.secrets_dir / tls::kClientsAuthority
                                          : tls::files_in(given).ca,
                  .ports = std::move(listeners)});
+        }
+        for (const auto& listener : document.kafka.listeners) {
+            if (node.role == Role::kafka && !listener.certificates.empty()) {
+                kept.push_back(certificate_of(listener, node));
+            }
         }
     }
     return kept;

@@ -127,15 +127,18 @@ Result<document::Listener> choose_mechanism(const document::Listener& listener,
 }
 
 std::filesystem::path authority_of(const AdminCluster& cluster, const document::Security& security,
-                                   const NodeIdentity& broker, const ClusterFolder& client) {
-    const auto& given = security.certificates;
+                                   const document::Listener& listener, const NodeIdentity& broker,
+                                   const ClusterFolder& client) {
+    const auto& given = presented_certificates(listener, security);
     const std::filesystem::path folder = document::path_for(given, broker.name);
     const auto files = tls::files_in(folder);
     if (document::vault_place(given, broker.name) ||
         (!given.empty() && tls::is_java_store(files.ca))) {
         const auto nodes = read_nodes(cluster.folder).value_or(std::vector<NodeIdentity>());
         const auto stored = std::ranges::find(nodes, broker.name, &NodeIdentity::name);
-        return (stored == nodes.end() ? broker : *stored).secrets_dir / tls::kClientsAuthority;
+        return (stored == nodes.end() ? broker : *stored).secrets_dir /
+               (listener.certificates.empty() ? tls::kClientsAuthority
+                                              : tls::listener_authority(listener.name));
     }
     if (given.empty()) {
         return client.ca_certificate();
@@ -161,7 +164,7 @@ Result<std::string> bootstrap_servers_of(const AdminCluster& cluster,
     }
     // Kerberos principals, and certificates of another CA, may name only the pods.
     const bool has_service = listener.type == "internal" && security.realm.empty() &&
-                             (!listener.tls || security.certificates.empty());
+                             (!listener.tls || presented_certificates(listener, security).empty());
     return join(servers, ",") +
            (has_service ? and_bootstrap_service(cluster.nodes, listener.port) : "");
 }
@@ -204,7 +207,7 @@ Result<Json::Value> client_settings(const AdminCluster& cluster,
     const ClientLogin login{
         .bootstrap = std::move(bootstrap),
         .listener = listener,
-        .authority = authority_of(cluster, document.security, *first, client),
+        .authority = authority_of(cluster, document.security, listener, *first, client),
         .user = options.user,
         .folder = users_folder(client) / options.user,
         .password = shows_password ? std::string(trim(files.at(kUserPassword))) : "***",

@@ -17,6 +17,7 @@
 #include "coordinator/import/broker_import.hpp"
 #include "coordinator/import/declaration_import.hpp"
 #include "coordinator/import/properties_file.hpp"
+#include "coordinator/import/strimzi_values.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -70,6 +71,7 @@ void print_list(Terminal& terminal, std::string_view title, const std::vector<st
 int run_config_import(const Reader& read, const ClusterChoice& /*choice*/, Terminal& terminal) {
     ImportedFiles files;
     files.declarations.chosen_cluster = read.text("strimzi-cluster").value_or("");
+    files.declarations.wants_values = read.flag("helm-values");
     for (const auto& file : read.all_arguments()) {
         if (const auto added = import_file(file, files); !added) {
             return report_error(terminal, added.error());
@@ -79,10 +81,17 @@ int run_config_import(const Reader& read, const ClusterChoice& /*choice*/, Termi
         return report_error(terminal, one.error());
     }
     const bool has_cluster = !files.properties.empty();
+    if (has_cluster && files.declarations.wants_values) {
+        return report_error(terminal, {ErrorKind::invalid,
+                                       "--helm-values does not convert a properties file; import "
+                                       "that by itself",
+                                       {}});
+    }
+    const auto values = values_to_yaml(files.declarations.values);
     auto imported = has_cluster ? import_cluster(files.properties) : ImportedCluster{};
     const auto& declared = files.declarations.declared;
     auto& not_declared = files.declarations.left_out;
-    if (!has_cluster && declared.empty()) {
+    if (!has_cluster && declared.empty() && values.empty()) {
         print_list(terminal, "These objects were not imported:", not_declared);
         return report_error(terminal,
                             {ErrorKind::invalid, "the files have no topic or user to import", {}});
@@ -90,7 +99,7 @@ int run_config_import(const Reader& read, const ClusterChoice& /*choice*/, Termi
     std::ranges::move(files.declarations.warnings, std::back_inserter(imported.warnings));
     std::ranges::move(files.warnings, std::back_inserter(imported.warnings));
     const auto text =
-        (has_cluster ? to_short_yaml(imported.document) : "") + document::to_yaml(declared);
+        (has_cluster ? to_short_yaml(imported.document) : values) + document::to_yaml(declared);
     if (!terminal.collects_result()) {
         terminal.write(text);
     }
@@ -111,7 +120,7 @@ int run_config_import(const Reader& read, const ClusterChoice& /*choice*/, Termi
                             key));
         }
     }
-    const auto reading = check_imported(text, has_cluster);
+    const auto reading = check_imported(text.substr(values.size()), has_cluster);
     for (const auto& problem : reading ? reading->warnings : reading.error()) {
         to_look_at.push_back(fmt::format("{}: {}; {}", problem.key, problem.message, problem.hint));
     }
@@ -152,6 +161,10 @@ CommandSpec config_import_spec() {
                      .value = value(ValueKind::text, "NAME"),
                      .help = "Import only the resources of this Strimzi cluster, as NAME or "
                              "NAMESPACE/NAME; required if the files have several"},
+                    {.name = "helm-values",
+                     .value = flag(),
+                     .help = "Also convert the listeners, metrics rules and claim labels of "
+                             "Strimzi's Kafka and KafkaNodePool resources, for the Helm chart"},
                     result_output()},
         .examples = {{"ballast config import server.properties > cluster.yaml", ""},
                      {"ballast config import topics.yaml users.yaml >> values.yaml",

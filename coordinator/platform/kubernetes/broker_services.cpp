@@ -4,6 +4,9 @@
 
 #include <set>
 
+#include "common/document/listeners.hpp"
+#include "coordinator/platform/kubernetes/field_owners.hpp"
+
 namespace ballast::coordinator {
 namespace {
 
@@ -22,8 +25,7 @@ std::set<std::string> advertised_services(const ClusterFiles& present) {
     std::set<std::string> names;
     for (const auto& listener : present.document.kafka.listeners) {
         for (const auto& node : present.nodes.nodes) {
-            if (node.role == Role::kafka && listener.type != "internal" &&
-                listener.type != "name") {
+            if (node.role == Role::kafka && has_broker_services(listener)) {
                 names.insert(
                     fmt::format("{}-kafka-{}-{}", present.nodes.cluster, listener.name, node.id));
             }
@@ -48,7 +50,10 @@ boost::asio::awaitable<Result<std::optional<Notice>>> select_brokers(KubernetesA
         const auto& pod = patch["spec"]["selector"][kPodName] = host_of(broker->address);
         Result<void> selected;
         if (service["spec"]["selector"][kPodName] != pod) {
-            selected = co_await api.patch(kServices, name_of(service), patch);
+            // Where the chart leaves the selector out, the next sync must not remove it.
+            selected = service["spec"].isMember("selector")
+                           ? co_await patch_chart_fields(api, kServices, name_of(service), patch)
+                           : co_await api.patch(kServices, name_of(service), patch);
         }
         if (selected) {
             broken.erase(name_of(service));

@@ -1,6 +1,9 @@
 #include "coordinator/platform/kubernetes/chart_reader.hpp"
 
+#include <fmt/format.h>
+
 #include "common/base/bytes.hpp"
+#include "common/base/text.hpp"
 #include "common/document/secrets.hpp"
 #include "common/net/blocking.hpp"
 #include "common/yaml/yaml.hpp"
@@ -17,6 +20,15 @@ std::string kafka_version_named_in(const std::string& document) {
 }
 
 }  // namespace
+
+Notice literal_secret_notice(const std::vector<std::string>& keys, const std::string& cluster) {
+    return {.code = "LITERAL_SECRET",
+            .message = fmt::format("anyone who may read the ConfigMap {} can read the secret in {}",
+                                   cluster, join(keys, ", ")),
+            .next_step =
+                "put the value into a Secret, list that in kafka.secrets, and refer to it as "
+                "${dir:/secrets/SECRET:KEY}"};
+}
 
 Result<void> write_chart_declarations(const ClusterFolder& folder,
                                       const Result<ClusterFiles>& files) {
@@ -38,6 +50,7 @@ boost::asio::awaitable<Result<bool>> ChartReader::read(const ClusterFiles& prese
             kafka_version_ = kafka_version_named_in(text);
             files_ = parse_cluster_files(text, chart["data"]["nodes.json"].asString(),
                                          "ConfigMap " + cluster_, cluster_, &present);
+            deliveries_ = parse_deliveries(chart["data"]["deliveries"].asString());
             digest_ = sha256_hex(text);
             if (files_) {
                 literal_secrets_ = document::literal_secrets(files_->document);

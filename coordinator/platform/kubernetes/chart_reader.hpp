@@ -7,8 +7,10 @@
 #include <utility>
 #include <vector>
 
+#include "coordinator/model/cluster_view.hpp"
 #include "coordinator/platform/kubernetes/cluster_files.hpp"
 #include "coordinator/platform/kubernetes/kubernetes_api.hpp"
+#include "coordinator/platform/kubernetes/user_secrets.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 
 namespace ballast::coordinator {
@@ -16,6 +18,8 @@ namespace ballast::coordinator {
 // Stores what the chart declares as kChartDeclarations. Errors: io.
 Result<void> write_chart_declarations(const ClusterFolder& folder,
                                       const Result<ClusterFiles>& files);
+
+Notice literal_secret_notice(const std::vector<std::string>& keys, const std::string& cluster);
 
 class ChartReader {
   public:
@@ -34,6 +38,7 @@ class ChartReader {
     // Also if the files are invalid; empty if they name none.
     const std::string& kafka_version() const { return kafka_version_; }
     const std::vector<std::string>& literal_secrets() const { return literal_secrets_; }  // keys
+    const std::vector<SecretDelivery>& deliveries() const { return deliveries_; }
 
   private:
     KubernetesApi api_;
@@ -45,6 +50,7 @@ class ChartReader {
     std::string digest_;
     std::string kafka_version_;
     std::vector<std::string> literal_secrets_;
+    std::vector<SecretDelivery> deliveries_;
 };
 
 }  // namespace ballast::coordinator

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "common/document/migration.hpp"
+#include "coordinator/platform/kubernetes/field_owners.hpp"
 #include "coordinator/platform/kubernetes/node_sets.hpp"
 
 namespace ballast::coordinator {
@@ -17,10 +18,11 @@ namespace {
 
 // The chart looks for this one, to go on rendering the Services that have it.
 constexpr const char* kInUse = "ballast.dev/in-use";
-constexpr std::array<std::pair<const char*, const char*>, 3> kKeepAnnotations{
+constexpr std::array<std::pair<const char*, const char*>, 4> kKeepAnnotations{
     {{kInUse, "true"},
      {"helm.sh/resource-policy", "keep"},
-     {"argocd.argoproj.io/sync-options", "Prune=false"}}};
+     {"argocd.argoproj.io/sync-options", "Prune=false"},
+     {"kustomize.toolkit.fluxcd.io/prune", "disabled"}}};
 constexpr std::array<KubernetesResource, 2> kTlsRoutes{
     {{"/apis/gateway.networking.k8s.io/v1", "tlsroutes", ""},
      {"/apis/gateway.networking.k8s.io/v1alpha2", "tlsroutes", ""}}};
@@ -43,6 +45,7 @@ net::awaitable<Result<void>> keep_route(KubernetesApi api, Json::Value service, 
     if (route.isNull()) {
         co_return Result<void>{};
     }
+    CO_TRY_VOID(co_await give_fields_back(api, resource_of_route(route), route));
     auto patch = keep_patch(route, keeps);
     patch["metadata"]["ownerReferences"][0] = reference_to(service);
     co_return co_await api.patch(resource_of_route(route), name_of(service), std::move(patch));
@@ -59,7 +62,9 @@ net::awaitable<Result<bool>> settle_object(KubernetesApi api, KubernetesResource
     const auto name = name_of(object);
     const bool is_needed = needs.of_cluster.contains(name);
     const bool is_marked = object["metadata"]["annotations"].isMember(kInUse);
-    if (is_needed == is_marked || (!is_needed && !needs.of_chart)) {
+    CO_TRY_VOID(co_await give_fields_back(api, resource, object));
+    // An earlier release has set fewer annotations.
+    if (is_needed ? keep_patch(object, true).isNull() : !is_marked || !needs.of_chart) {
         co_return false;
     }
     if (!is_needed && !needs.of_chart->contains(name)) {
@@ -178,6 +183,31 @@ net::awaitable<Result<void>> protect_state(KubernetesApi api, std::string cluste
         CO_TRY_VOID(co_await protect_object(api, resource, std::move(object)));
     }
     co_return Result<void>{};
+}
+
+net::awaitable<Result<std::vector<std::string>>> remove_leftovers(KubernetesApi api,
+                                                                  std::string cluster) {
+    const auto exists = [](const Json::Value& object) {
+        return !object.isNull() && !object["metadata"].isMember("deletionTimestamp");
+    };
+    CO_TRY(const auto chart, co_await api.find(kConfigMaps, cluster));
+    CO_TRY(const auto anchor, co_await api.find(kServices, cluster + "-coordinator"));
+    if (exists(chart) || exists(anchor)) {
+        co_return fail(
+            ErrorKind::refused,
+            fmt::format("nothing was deleted, because the cluster {} is still installed", cluster));
+    }
+    std::vector<std::string> deleted;
+    for (const auto& resource : {kStatefulSets, kServices}) {
+        CO_TRY(const auto objects, co_await api.list_of(resource, cluster));
+        for (const auto& object : objects) {
+            if (object["metadata"]["annotations"].isMember("meta.helm.sh/release-name")) {
+                CO_TRY_VOID(co_await api.remove(resource, object));
+                deleted.push_back(fmt::format("{}/{}", resource.name, name_of(object)));
+            }
+        }
+    }
+    co_return deleted;
 }
 
 }  // namespace ballast::coordinator

@@ -1,6 +1,6 @@
-// Stops Helm and Argo CD from deleting what the cluster still needs. The annotations are set on the
-// live objects and not in the chart: that way they hold for any revision that Helm rolls back to,
-// while `helm uninstall` still removes everything. Errors: as KubernetesApi::ask().
+// Stops Helm, Argo CD and Flux from deleting what the cluster still needs. The annotations are set
+// on the live objects and not in the chart: that way they hold for any revision that Helm rolls
+// back to, while `helm uninstall` still removes everything. Errors: as KubernetesApi::ask().
 #pragma once
 
 #include <boost/asio/awaitable.hpp>
@@ -27,6 +27,12 @@ Json::Value reference_to(const Json::Value& service);
 // if the chart has dropped it; without `chart`, nothing is. Returns what was deleted.
 boost::asio::awaitable<Result<std::vector<std::string>>> keep_needed_objects(
     KubernetesApi api, const ClusterFiles& present, const ClusterFiles* chart);
+
+// For the hook that runs after `helm uninstall`, which deletes only what its last revision has.
+// Deletes the other StatefulSets and Services that Helm has created, and returns them. Their volume
+// claims stay. Errors: also refused, while the cluster is installed.
+boost::asio::awaitable<Result<std::vector<std::string>>> remove_leftovers(KubernetesApi api,
+                                                                          std::string cluster);
 
 // Adds the annotations of state_annotations() to the state that an earlier release created.
 boost::asio::awaitable<Result<void>> protect_state(KubernetesApi api, std::string cluster);

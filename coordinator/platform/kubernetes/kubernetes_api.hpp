@@ -89,6 +89,9 @@ class KubernetesApi {
     boost::asio::awaitable<Result<void>> remove(KubernetesResource resource, Json::Value object,
                                                 Json::Value options = {}) const;
 
+    // The same account, for the objects of another namespace.
+    KubernetesApi in_namespace(std::string other) const { return {place_, std::move(other)}; }
+
     const std::string& name_space() const { return name_space_; }
 
   private:

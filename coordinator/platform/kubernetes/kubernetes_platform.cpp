@@ -18,7 +18,7 @@
 
 #include "common/base/clock.hpp"
 #include "common/base/files.hpp"
-#include "common/base/text.hpp"
+#include "common/document/listeners.hpp"
 #include "common/document/members.hpp"
 #include "common/document/pools.hpp"
 #include "common/document/secrets.hpp"
@@ -66,15 +66,6 @@ std::unexpected<Error> kept_by_chart(std::string_view what) {
         fmt::format("in Kubernetes, the cluster configuration comes from the chart's values: {}",
                     what),
         "KEPT_BY_CHART");
-}
-
-Notice literal_secret_notice(const std::vector<std::string>& keys, const std::string& cluster) {
-    return {.code = "LITERAL_SECRET",
-            .message = fmt::format("anyone who may read the ConfigMap {} can read the secret in {}",
-                                   cluster, join(keys, ", ")),
-            .next_step =
-                "put the value into a Secret, list that in kafka.secrets, and refer to it as "
-                "${dir:/secrets/SECRET:KEY}"};
 }
 
 class KubernetesPlatform final : public Platform {
@@ -348,6 +339,7 @@ class KubernetesPlatform final : public Platform {
         if (!in_.rack_label.empty()) {
             wanted.kafka.racks = present.kafka.racks;
         }
+        wanted = with_addresses_of_other_brokers(present, std::move(wanted));
         wanted.kafka.pools = with_heaps_of(wanted.kafka.pools, present.kafka.pools);
         for (const auto role : scalable_roles(present, wanted)) {
             wanted = with_replicas(std::move(wanted), role, replicas_of(present, role));
@@ -461,6 +453,14 @@ class KubernetesPlatform final : public Platform {
             if (!notice) {
                 notice = co_await take_quorum_step(std::move(step), *keeper_, coordinator);
             }
+            co_return notice ? Notices{*std::move(notice)} : Notices{};
+        }
+        // New brokers need their addresses before they start. Storing those restarts no node.
+        if (const auto addressed =
+                with_addresses_of_other_brokers(wanted.document, present.document);
+            !address_changes(present.document.kafka, addressed.kafka).empty()) {
+            auto notice =
+                co_await wish_.look(present.document, addressed, chart_->version(), coordinator);
             co_return notice ? Notices{*std::move(notice)} : Notices{};
         }
         auto notices = co_await replicas_.look(*keeper_, present.document, wanted.document,

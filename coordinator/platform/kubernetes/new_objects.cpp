@@ -8,6 +8,7 @@
 #include <boost/asio/use_awaitable.hpp>
 
 #include "common/base/json.hpp"
+#include "coordinator/platform/kubernetes/field_owners.hpp"
 #include "coordinator/platform/kubernetes/kept_objects.hpp"
 #include "coordinator/platform/kubernetes/node_sets.hpp"
 
@@ -32,6 +33,10 @@ Json::Value copy_of(const Json::Value& object) {
     for (const auto* const member : {"name", "labels", "annotations"}) {
         copy["metadata"][member] = object["metadata"][member];
     }
+    // With this annotation, `kubectl apply --prune` would delete the object again.
+    copy["metadata"]["annotations"].removeMember(
+        "kubectl.kubernetes.io/last-applied-configuration");
+    record_field_owners(object, copy);
     auto& spec = copy["spec"] = object["spec"];
     spec.removeMember("replicas");
     spec.removeMember("healthCheckNodePort");
@@ -39,7 +44,8 @@ Json::Value copy_of(const Json::Value& object) {
         spec.removeMember("clusterIP");
         spec.removeMember("clusterIPs");
     }
-    if (object["spec"]["type"] == "LoadBalancer") {
+    if (object["spec"]["type"] == "LoadBalancer" &&
+        !object["metadata"]["labels"].isMember("ballast.dev/broker-values")) {
         for (auto& port : spec["ports"]) {
             port.removeMember("nodePort");
         }
@@ -207,15 +213,11 @@ class NewObjects {
                 facts_.present.nodes.nodes,
                 [&](const ClusterNode& node) { return set_name(cluster_, set_of(node)) == name; })};
         }
-        CO_TRY(const auto created, co_await api_.ask({.verb = KubernetesVerb::create,
-                                                      .resource = resource,
-                                                      .body = std::move(copy)}));
+        CO_TRY(const auto created, co_await create_from_copy(api_, resource, std::move(copy)));
         restored_.push_back(fmt::format("{}/{}", resource.name, name));
         if (!route.isNull()) {
             route["metadata"]["ownerReferences"][0] = reference_to(created);
-            const auto routed = co_await api_.ask({.verb = KubernetesVerb::create,
-                                                   .resource = resource_of_route(route),
-                                                   .body = route});
+            const auto routed = co_await create_from_copy(api_, resource_of_route(route), route);
             if (!routed && routed.error().code != kConflict) {
                 co_return std::unexpected(routed.error());
             }

@@ -228,6 +228,14 @@ net::awaitable<Result<void>> PodKeeper::grow(std::vector<Json::Value> claims,
         const auto set =
             role ? sets_.find({*role, claim["metadata"]["labels"][kPoolLabel].asString()})
                  : sets_.end();
+        if (const auto labels =
+                set == sets_.end() ? Json::Value() : label_patch(set->second, claim);
+            !labels.isNull()) {
+            if (const auto done = co_await api_.patch(kVolumeClaims, name, labels);
+                !done && unlabeled_.insert(name).second) {
+                coordinator.tell(fmt::format("cannot label {}: {}", name, done.error().message));
+            }
+        }
         const auto size = set == sets_.end() ? std::nullopt : size_to_grow_to(set->second, claim);
         if (!size) {
             continue;

@@ -80,6 +80,7 @@ class PodKeeper {
     bool has_unknown_volumes_ = false;  // none of the claims in the mark exists
     // Why claims cannot be expanded, by their names. Each is tried again with the next claims.
     std::map<std::string, std::string> not_growing_;
+    std::set<std::string> unlabeled_;  // claims whose failure was reported
 
     boost::asio::awaitable<Result<Claims>> claims() const;
     boost::asio::awaitable<Result<void>> read_mark();

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "common/cluster/roles.hpp"
+#include "common/document/listeners.hpp"
 #include "common/document/members.hpp"
 #include "common/document/pools.hpp"
 #include "common/net/run_here.hpp"
@@ -45,9 +46,7 @@ Result<void> check_broker_pods(const document::Document& wanted, int in_chart) {
         return refuse_in_pods("only the brokers with the highest IDs can be removed");
     }
     for (const auto& listener : wanted.kafka.listeners) {
-        if (wanted.kafka.replicas > in_chart &&
-            (listener.type == "nodeport" || listener.type == "loadbalancer" ||
-             listener.type == "tlsroute")) {
+        if (wanted.kafka.replicas > in_chart && has_broker_services(listener)) {
             return refuse_in_pods(
                 fmt::format("the listener {} needs a Service for each broker, and the Helm chart "
                             "has created {}; set kafka.replicas={} in your values and run `helm "

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <ranges>
+#include <utility>
 
 #include "common/base/text.hpp"
 #include "common/cluster/mark_keys.hpp"
@@ -14,6 +15,7 @@
 #include "coordinator/pki/certificate_look.hpp"
 #include "coordinator/plan/evictions.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/platform/kubernetes/field_owners.hpp"
 #include "coordinator/platform/kubernetes/image_guard.hpp"
 #include "coordinator/platform/kubernetes/lost_machines.hpp"
 #include "coordinator/platform/kubernetes/pod_templates.hpp"
@@ -70,6 +72,17 @@ net::awaitable<Result<void>> PodWatch::look(Inputs inputs, PodKeeper& keeper,
              .message = "these pods still use an earlier pod template or certificate: " +
                         join(outdated, ", "),
              .next_step = "run `ballast roll` to replace them"});
+    }
+    if (const auto brokers = objects_.sets.find(Role::kafka);
+        brokers != objects_.sets.end() && !missing_budgets_.empty() &&
+        std::as_const(brokers->second)["metadata"]["annotations"].isMember("ballast.dev/budgets")) {
+        notices.push_back(
+            {.code = "DISRUPTION_BUDGET_MISSING",
+             .message = "a node drain can evict several pods at once, because the "
+                        "PodDisruptionBudget " +
+                        join(missing_budgets_, " and ") + " is missing",
+             .next_step = "run `helm upgrade` with -f and values that have all running roles",
+             .degrades = true});
     }
     notices_ = std::move(notices);
     if (!is_migrating(present) && !is_splitting(present)) {
@@ -139,6 +152,7 @@ net::awaitable<Result<void>> PodWatch::read_pods(const ClusterNodes& cluster,
 // The chart leaves maxUnavailable out, which allows no eviction until it is set here.
 net::awaitable<Result<void>> PodWatch::set_budgets(const ClusterNodes& cluster,
                                                    const Platform::Coordinator& coordinator) {
+    missing_budgets_.clear();
     for (const auto role : kAllRoles) {
         if (cluster.of_role(role).empty()) {
             continue;
@@ -146,6 +160,9 @@ net::awaitable<Result<void>> PodWatch::set_budgets(const ClusterNodes& cluster,
         const auto name = set_name(cluster.cluster, role);
         budgets_.insert(name);
         CO_TRY(const auto budget, co_await api_.find(kDisruptionBudgets, name));
+        if (budget.isNull()) {
+            missing_budgets_.push_back(name);
+        }
         Json::Value patch;
         const auto& wanted = patch["spec"]["maxUnavailable"] =
             eviction_budget(coordinator.view(), role);
@@ -226,7 +243,7 @@ net::awaitable<Notice> PodWatch::refuse_image(const Inputs& inputs, const std::s
         if (patch.isNull()) {
             continue;
         }
-        if (const auto restored = co_await api_.patch(kStatefulSets, name, patch)) {
+        if (const auto restored = co_await patch_chart_fields(api_, kStatefulSets, name, patch)) {
             coordinator.tell(fmt::format("gave the StatefulSet {} its previous image back", name));
         } else if (restored.error().code != kConflict) {
             failure =

@@ -48,6 +48,7 @@ class PodWatch {
     ClusterFolder folder_;
     PodObjects objects_;
     std::set<std::string> budgets_;  // the names of those that this coordinator manages
+    std::vector<std::string> missing_budgets_;
     std::map<std::string, WallTime> certificates_;  // when each node's was issued
     std::map<SetId, int> abandoned_;                // how many such pods were left at the last look
     std::function<const OperationBook&()> book_;    // empty until the chart's version was judged

@@ -35,7 +35,8 @@ net::awaitable<Result<void>> ReleaseKeeper::keep_objects(
     if (wanted && are_users_accepted) {
         document.declared.users = wanted->document.declared.users;
     }
-    notices_ = co_await user_secrets_.publish(std::move(document), coordinator.disk);
+    notices_ =
+        co_await user_secrets_.publish(std::move(document), chart.deliveries(), coordinator.disk);
     // `helm --wait` fails if an object of the release disappears before it sees this pod Ready.
     constexpr std::chrono::seconds kHelmHasFinished{30};
     if (!status_.is_ready()) {

@@ -123,7 +123,8 @@ ReleaseVerdict judge_release(const ReleaseFacts& facts) {
     ReleaseVerdict verdict{ReleaseState::applied, "the cluster serves with these values"};
     for (const auto& notice : notices) {
         if (notice.code == "PODS_OUTDATED" || notice.code == "LITERAL_SECRET" ||
-            notice.code == "SCALING_CANCELLED" || notice.code == "POOL_CLASS_DIFFERS") {
+            notice.code == "SCALING_CANCELLED" || notice.code == "POOL_CLASS_DIFFERS" ||
+            notice.code == "USER_SECRET_NOT_DELIVERED") {
             verdict.message += "\nnote: " + sentence_of(notice);
         }
     }

@@ -19,6 +19,8 @@ namespace net = boost::asio;
 namespace {
 
 constexpr std::chrono::minutes kCheckAgain{5};
+// An application's Secret is empty when it is new, and its pods wait for the content.
+constexpr std::chrono::seconds kCheckDeliveriesAgain{30};
 
 // For an application inside this Kubernetes cluster, unless the listener has an address of its own.
 std::string bootstrap_for(const document::Listener& listener, const std::string& cluster,
@@ -35,14 +37,18 @@ struct Publication {
     std::map<std::string, UserSecrets::Files> secrets;  // no files: the user was deleted
 };
 
+// The chart mounts ca.crt of the brokers' own certificates at the same path in this pod.
+std::string read_ca(const ClusterFolder& folder, const std::string& given) {
+    return read_file(given.empty() ? folder.ca_certificate()
+                                   : std::filesystem::path(given) / "ca.crt")
+        .value_or("");
+}
+
 // A user whose credentials are not complete yet is left out.
 Publication read_publication(const ClusterFolder& folder, const document::Document& present,
                              const std::string& name_space) {
-    // The chart mounts ca.crt of the brokers' own certificates at the same path in this pod.
-    const auto& given = present.security.certificates;
-    const auto ca =
-        given.empty() ? folder.ca_certificate() : std::filesystem::path(given) / "ca.crt";
-    Publication out{.ca_certificate = read_file(ca).value_or(""), .secrets = {}};
+    Publication out{.ca_certificate = read_ca(folder, present.security.certificates),
+                    .secrets = {}};
     for (const auto& user : present.declared.users) {
         const auto name = user_secret_name(present.name, user.name);
         const auto credentials = document::is_plain_user_name(user.name)
@@ -60,7 +66,8 @@ Publication read_publication(const ClusterFolder& folder, const document::Docume
                               .listener = *listener,
                               .bootstrap = bootstrap_for(*listener, present.name, name_space),
                               .credentials = *credentials,
-                              .ca_certificate = out.ca_certificate});
+                              .ca_certificate = read_ca(
+                                  folder, presented_certificates(*listener, present.security))});
             if (!files.empty()) {
                 out.secrets[name] = std::move(files);
             }
@@ -80,7 +87,20 @@ std::string user_secret_name(const std::string& cluster, const std::string& user
                        is_usable ? "" : "-" + sha256_hex(user).substr(0, kHashDigits));
 }
 
+std::vector<SecretDelivery> parse_deliveries(std::string_view text) {
+    std::vector<SecretDelivery> deliveries;
+    for (const auto line : split(text, '\n')) {
+        if (const auto words = split(line, ' '); words.size() == 3) {
+            deliveries.push_back({.user = std::string(words[2]),
+                                  .name_space = std::string(words[0]),
+                                  .name = std::string(words[1])});
+        }
+    }
+    return deliveries;
+}
+
 net::awaitable<std::vector<Notice>> UserSecrets::publish(document::Document present,
+                                                         std::vector<SecretDelivery> deliveries,
                                                          net::thread_pool& disk) {
     if (const auto now = SystemClock().steady(); now - checked_ > kCheckAgain) {
         checked_ = now;
@@ -98,7 +118,7 @@ net::awaitable<std::vector<Notice>> UserSecrets::publish(document::Document pres
         auto done = co_await write(kSecrets, cluster, name, files);
         first_failure = first_failure ? std::move(done) : std::move(first_failure);
     }
-    std::vector<Notice> notices;
+    auto notices = co_await deliver_all(cluster, deliveries, wanted.secrets);
     if (!first_failure) {
         notices.push_back({.code = "USER_SECRET_NOT_WRITTEN",
                            .message = first_failure.error().message,
@@ -106,6 +126,74 @@ net::awaitable<std::vector<Notice>> UserSecrets::publish(document::Document pres
                            .outlook = Notice::Outlook::retried});
     }
     co_return notices;
+}
+
+// An application may be installed after Kafka, so a failure does not fail the release.
+net::awaitable<std::vector<Notice>> UserSecrets::deliver_all(
+    const std::string& cluster, const std::vector<SecretDelivery>& deliveries,
+    const std::map<std::string, Files>& secrets) {
+    if (const auto now = SystemClock().steady();
+        now - deliveries_checked_ > kCheckDeliveriesAgain) {
+        deliveries_checked_ = now;
+        delivered_.clear();
+    }
+    std::vector<std::string> failures;
+    for (const auto& delivery : deliveries) {
+        const auto files = secrets.find(user_secret_name(cluster, delivery.user));
+        if (files == secrets.end()) {
+            continue;
+        }
+        const auto target = delivery.name_space + "/" + delivery.name;
+        if (!delivered_.contains(target) || delivered_[target] != files->second) {
+            const auto done = co_await deliver(cluster, delivery, files->second);
+            delivered_[target] = files->second;
+            // Nothing is left to do for a deleted user whose application is gone too.
+            undelivered_[target] = done || files->second.empty() ? "" : done.error().message;
+        }
+        if (const auto& why = undelivered_[target]; !why.empty()) {
+            failures.push_back(fmt::format("the credentials of user {} are not written to {}: {}",
+                                           delivery.user, target, why));
+        }
+    }
+    if (failures.empty()) {
+        co_return std::vector<Notice>{};
+    }
+    co_return std::vector<Notice>{
+        {.code = "USER_SECRET_NOT_DELIVERED",
+         .message = failures.front() +
+                    (failures.size() == 1
+                         ? ""
+                         : fmt::format("; {} more cannot be written", failures.size() - 1)),
+         .next_step =
+             fmt::format("in that namespace, create the Secret with the annotations "
+                         "ballast.dev/cluster={0}/{1} "
+                         "and ballast.dev/user=USER, and a Role that lets the service account "
+                         "{0}:{1}-coordinator get and update it; the coordinator keeps trying",
+                         api_.name_space(), cluster)}};
+}
+
+net::awaitable<Result<void>> UserSecrets::deliver(const std::string& cluster,
+                                                  const SecretDelivery& delivery,
+                                                  const Files& files) {
+    const auto api = api_.in_namespace(delivery.name_space);
+    CO_TRY(const auto present, co_await api.ask({.resource = kSecrets, .name = delivery.name}));
+    const auto& annotations = present["metadata"]["annotations"];
+    if (annotations["ballast.dev/cluster"] != api_.name_space() + "/" + cluster ||
+        annotations["ballast.dev/user"] != delivery.user) {
+        co_return fail(ErrorKind::refused, "its annotations do not name this cluster and user");
+    }
+    auto object = present;
+    object.removeMember("data");
+    for (const auto& [key, text] : files) {
+        object["data"][key] = to_base64(text);
+    }
+    if (object != present) {
+        CO_TRY_VOID(co_await api.ask({.verb = KubernetesVerb::update,
+                                      .resource = kSecrets,
+                                      .name = delivery.name,
+                                      .body = std::move(object)}));
+    }
+    co_return Result<void>{};
 }
 
 net::awaitable<Result<void>> UserSecrets::write(KubernetesResource resource,

@@ -2,6 +2,7 @@
 
 #include <json/value.h>
 
+#include "common/base/json.hpp"
 #include "common/base/units.hpp"
 
 namespace ballast::coordinator {
@@ -21,6 +22,21 @@ std::optional<std::string> size_to_grow_to(const Json::Value& stateful_set,
     const auto wanted = parse_size(wish);
     const auto asked = parse_size(claim["spec"]["resources"]["requests"]["storage"].asString());
     return wanted && asked && *wanted > *asked ? std::optional(wish) : std::nullopt;
+}
+
+Json::Value label_patch(const Json::Value& stateful_set, const Json::Value& claim) {
+    const auto wanted =
+        parse_json(stateful_set["metadata"]["annotations"]["ballast.dev/claim-labels"].asString());
+    Json::Value patch;
+    if (!wanted || !wanted->isObject()) {
+        return patch;
+    }
+    for (const auto& key : wanted->getMemberNames()) {
+        if (claim["metadata"]["labels"][key] != (*wanted)[key]) {
+            patch["metadata"]["labels"][key] = (*wanted)[key];
+        }
+    }
+    return patch;
 }
 
 }  // namespace ballast::coordinator

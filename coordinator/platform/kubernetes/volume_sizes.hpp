@@ -17,4 +17,8 @@ std::string wanted_size(const Json::Value& stateful_set, const std::string& volu
 std::optional<std::string> size_to_grow_to(const Json::Value& stateful_set,
                                            const Json::Value& claim);
 
+// Gives a claim the labels of `storage.labels`, or is null if it has them. They are not in the
+// StatefulSet's claim templates, because those can never change.
+Json::Value label_patch(const Json::Value& stateful_set, const Json::Value& claim);
+
 }  // namespace ballast::coordinator

@@ -477,6 +477,40 @@ apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   labels:
+    app.kubernetes.io/component: controller
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: ballast
+    app.kubernetes.io/version: 0.4.0
+    cost-center: orders
+    helm.sh/chart: ballast-0.4.0
+  name: orders-controller
+  namespace: team-a
+spec:
+  ingress:
+  - ports:
+    - port: 9404
+  - from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: orders
+          app.kubernetes.io/name: ballast
+    ports:
+    - port: 7443
+    - port: 9088
+    - port: 9087
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: controller
+      app.kubernetes.io/instance: orders
+      app.kubernetes.io/name: ballast
+  policyTypes:
+  - Ingress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
     app.kubernetes.io/component: coordinator
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
@@ -654,6 +688,26 @@ spec:
   volumes:
   - emptyDir: {}
     name: tmp
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/component: controller
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: ballast
+    app.kubernetes.io/version: 0.4.0
+    cost-center: orders
+    helm.sh/chart: ballast-0.4.0
+  name: orders-controller
+  namespace: team-a
+spec:
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: controller
+      app.kubernetes.io/instance: orders
+      app.kubernetes.io/name: ballast
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -1382,6 +1436,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
+    ballast.dev/budgets: 'true'
     ballast.dev/replicas: '2'
     ballast.dev/storage: 1Ti
     ballast.dev/storage-disk-2: 2Ti
@@ -1693,6 +1748,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
+    ballast.dev/budgets: 'true'
     ballast.dev/class-data: fast
     ballast.dev/class-disk-3: fast
     ballast.dev/replicas: '1'
@@ -2009,6 +2065,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
+    ballast.dev/budgets: 'true'
     ballast.dev/replicas: '5'
     ballast.dev/storage: 20Gi
   labels:

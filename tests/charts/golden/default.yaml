@@ -181,6 +181,39 @@ apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   labels:
+    app.kubernetes.io/component: controller
+    app.kubernetes.io/instance: demo
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: ballast
+    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: ballast-0.4.0
+  name: demo-controller
+  namespace: default
+spec:
+  ingress:
+  - ports:
+    - port: 9404
+  - from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: demo
+          app.kubernetes.io/name: ballast
+    ports:
+    - port: 7443
+    - port: 9088
+    - port: 9087
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: controller
+      app.kubernetes.io/instance: demo
+      app.kubernetes.io/name: ballast
+  policyTypes:
+  - Ingress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
     app.kubernetes.io/component: coordinator
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
@@ -339,6 +372,25 @@ spec:
   volumes:
   - emptyDir: {}
     name: tmp
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/component: controller
+    app.kubernetes.io/instance: demo
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: ballast
+    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: ballast-0.4.0
+  name: demo-controller
+  namespace: default
+spec:
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: controller
+      app.kubernetes.io/instance: demo
+      app.kubernetes.io/name: ballast
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -672,6 +724,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
+    ballast.dev/budgets: 'true'
     ballast.dev/replicas: '3'
     ballast.dev/storage: 10Gi
   labels:
@@ -894,6 +947,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
+    ballast.dev/budgets: 'true'
     ballast.dev/replicas: '3'
     ballast.dev/storage: 5Gi
   labels:

@@ -8,12 +8,15 @@
 #include "common/document/document.hpp"
 #include "coordinator/admin/declared/applied_record.hpp"
 #include "coordinator/import/declaration_import.hpp"
+#include "coordinator/import/strimzi_values.hpp"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     using namespace ballast;
     const std::string_view text(reinterpret_cast<const char*>(data), size);
     ImportedDeclarations imported;
+    imported.wants_values = true;
     static_cast<void>(import_declarations(text, "", imported));
+    static_cast<void>(values_to_yaml(imported.values));
     static_cast<void>(parse_applied_record(text));
     static_cast<void>(unseal_text(text, "key"));
     if (const auto declared = document::read_declarations(text, "")) {

@@ -75,6 +75,36 @@ TEST_F(ListenerSecrets, NeedNoCaUnlessAListenerVerifiesClients) {
     EXPECT_THAT(refused.error().message, HasSubstr("ca.crt"));
 }
 
+TEST_F(ListenerSecrets, OfSingleListenersAreRenewedAndRemovedSeparately) {
+    const auto shared = folder_.path() / "shared";
+    document_.security = {.certificates = shared};
+    for (const std::string name : {"a", "b"}) {
+        document_.kafka.listeners.push_back({.name = name,
+                                             .tls = true,
+                                             .authentication = "mtls",
+                                             .certificates = folder_.path() / name});
+        give_certificates(folder_.path() / name, "tls.crt", "tls.key");
+    }
+    give_certificates(shared, "tls.crt", "tls.key");
+    std::filesystem::remove(folder_.path() / "b/ca.crt");
+    ASSERT_TRUE(update());
+    const auto content = [&](const char* file) {
+        return read_file(identity_.secrets_dir / file).value();
+    };
+    EXPECT_EQ(content("clients-ca.pem"), read_file(shared / "ca.crt").value());
+    const auto before = std::pair(content("listener.of-a.pem"), content("listener.of-b.pem"));
+    give(folder_.path() / "a/tls.key", "half a k");
+    give_certificates(folder_.path() / "b", "tls.crt", "tls.key");
+    EXPECT_THAT(update().error().message, HasSubstr("a/tls.key"));
+    EXPECT_EQ(content("listener.of-a.pem"), before.first);
+    EXPECT_NE(content("listener.of-b.pem"), before.second);
+
+    document_.kafka.listeners.front().certificates.clear();
+    ASSERT_TRUE(begin_listener_secrets(document_, node_, identity_));
+    EXPECT_FALSE(has("listener.of-a.pem"));
+    EXPECT_TRUE(has("listener.of-b.pem"));
+}
+
 TEST_F(ListenerSecrets, FollowTheCertificatesOfTheDocument) {
     document_.kafka.listeners = {
         {.name = "x", .port = 9100, .type = "internal", .advertised = {}, .tls = true}};

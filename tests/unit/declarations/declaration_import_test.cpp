@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 
 #include "common/document/document.hpp"
+#include "coordinator/import/strimzi_values.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -28,6 +29,46 @@ spec:
 kind: KafkaConnect
 metadata: {name: connect}
 )";
+
+TEST(DeclarationImport, ConvertsAKafkaResourceOnRequestAndNamesTheRest) {
+    constexpr const char* kKafka = R"(kind: Kafka
+metadata: {name: site}
+spec:
+  kafka:
+    version: 4.0.0
+    listeners:
+      - name: out
+        port: 9094
+        type: nodeport
+        tls: true
+        networkPolicyPeers: [{podSelector: {}}]
+        configuration: {brokers: [{broker: 0, advertisedHost: a, nodePort: 30001}]}
+      - {name: found, port: 9096, type: loadbalancer, tls: true}
+      - {name: tokens, port: 9097, type: internal, authentication: {type: oauth}}
+)";
+    ImportedDeclarations imported;
+    ASSERT_TRUE(import_declarations(kKafka, "a.yaml", imported));
+    EXPECT_THAT(imported.left_out, ElementsAre(HasSubstr("--helm-values")));
+    EXPECT_EQ(values_to_yaml(imported.values), "");
+    imported = {};
+    imported.wants_values = true;
+    ASSERT_TRUE(import_declarations(kKafka, "a.yaml", imported));
+    EXPECT_EQ(values_to_yaml(imported.values), R"(kafka:
+  listeners:
+    - brokers:
+        - advertised: "a:30001"
+          id: 0
+          nodePort: 30001
+      name: "out"
+      port: 9094
+      tls: true
+      type: "nodeport"
+)");
+    EXPECT_THAT(imported.left_out,
+                ElementsAre(HasSubstr("does not discover addresses"), HasSubstr("oauth"),
+                            HasSubstr("spec.kafka.version"),
+                            HasSubstr("spec.kafka.listeners[0].networkPolicyPeers")));
+}
 
 TEST(DeclarationImport, TranslatesStrimzisResourcesWithAnyLineEnd) {
     for (const std::string_view line_end : {"\n", "\r\n"}) {

@@ -57,10 +57,12 @@ kafka:
 |---|---|---|
 | `name` | Required | 1 to 11 characters from `a-z` and `0-9`. `replication`, `agent` and, in KRaft mode, `controller` are reserved. Kafka's settings for the listener start with `listener.name.NAME.` |
 | `port` | Required | The port that the broker listens on: 1 to 65000, and none that Ballast uses itself. Brokers that share a host add their ID to it (9094, 9095, 9096), except on an `internal` listener. |
-| `type` | Required | `internal` listens on the node's own address and advertises it. With `nodeport` and `loadbalancer`, each broker gets a Kubernetes Service of that type. With `tlsroute`, which requires `tls: true`, each gets a TLSRoute on a Gateway. With `name`, you route clients to the brokers yourself. All but `internal` listen on all addresses. |
-| `advertised` | Required, but not allowed for `internal` | The `host:port` at which clients reach each broker. `{id}` is the broker ID, `{port}` is the value of `port`, and the port can be a sum like `32090+{id}`. No two brokers can advertise the same address. |
+| `type` | Required | `internal` listens on the node's own address and advertises it. With `nodeport`, `loadbalancer` and `clusterip`, each broker gets a Kubernetes Service of that type. With `tlsroute`, which requires `tls: true`, each gets a TLSRoute on a Gateway. With `name`, you route clients to the brokers yourself. All but `internal` listen on all addresses. |
+| `advertised` | Required unless `brokers` has all brokers; not allowed for `internal` | The `host:port` at which clients reach each broker. `{id}` is the broker ID, `{port}` is the value of `port`, and the port can be a sum like `32090+{id}`. No two brokers can advertise the same address. |
+| `brokers` | None | Entries like `{id: 0, advertised: "192.0.2.17:9094"}`, which replace `advertised` for one broker. A change restarts only that broker. |
 | `bootstrap` | None | A `host:port` that leads to any broker, such as a load balancer. The brokers' certificates name its host. |
-| `tls` | `false` | Whether the listener is encrypted. Clients must trust the cluster's CA, unless `tls.certificates` is set. |
+| `tls` | `false` | Whether the listener is encrypted. Clients must trust the cluster's CA, unless `certificates` or `tls.certificates` is set. |
+| `certificates` | `tls.certificates` | A directory with the certificate that this listener presents. It does not change which client certificates are trusted. |
 | `authentication` | `none` | How clients authenticate: a value from the next table, or a list of SASL mechanisms. |
 
 | `authentication` | Also accepted | Clients present |

@@ -26,7 +26,9 @@ class CertificateChecks : public ::testing::Test {
     }
     Result<void> renew(std::vector<std::string> names, WallTime now = SystemClock().wall()) const {
         write("tls.crt", std::move(names));
-        return agent::check_renewed_certificates(configured(), {folder_.path()}, node_, now);
+        return agent::check_renewed_certificates(
+            configured(), {folder_.path()}, node_,
+            agent::listener_stores(configured(), {folder_.path()}, node_).at(0), now);
     }
     Result<void> offer(std::string_view present, std::string_view offered) const {
         return agent::check_offered_tls(configured(present), configured(offered), {folder_.path()},

@@ -1,10 +1,13 @@
 #include <gmock/gmock.h>
 
 #include "common/base/files.hpp"
+#include "common/base/json.hpp"
 #include "common/net/run_here.hpp"
+#include "coordinator/platform/kubernetes/field_owners.hpp"
 #include "coordinator/platform/kubernetes/kept_objects.hpp"
 #include "coordinator/platform/kubernetes/release_status.hpp"
 #include "coordinator/platform/kubernetes/user_secrets.hpp"
+#include "coordinator/platform/kubernetes/volume_sizes.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 #include "tests/unit/platform/fake_kubernetes.hpp"
 
@@ -37,7 +40,7 @@ class ReleaseObjects : public ::testing::Test {
         return server_.object(id)["metadata"]["annotations"]["helm.sh/resource-policy"];
     }
     ReleaseStatus status() { return {server_.api(), {"demo", "sum"}, root_.path() / "ready"}; }
-    std::vector<Notice> publish(const std::string& user) {
+    std::vector<Notice> publish(const std::string& user, const char* deliveries = "") {
         const auto text =
             "apiVersion: ballast/v1\nname: demo\nkafka:\n  listeners: [{name: login, port: 9095, "
             "type: internal, authentication: scram-sha-512}]\nusers: [" +
@@ -45,7 +48,8 @@ class ReleaseObjects : public ::testing::Test {
         UserSecrets secrets(server_.api(), {root_.path()});
         // NOLINTNEXTLINE(cppcoreguidelines-avoid-capturing-lambda-coroutines)
         const auto work = [&]() -> boost::asio::awaitable<Result<std::vector<Notice>>> {
-            co_return co_await secrets.publish(document::read(text, "").value().document, disk_);
+            co_return co_await secrets.publish(document::read(text, "").value().document,
+                                               parse_deliveries(deliveries), disk_);
         };
         return run_here(work()).value();
     }
@@ -137,6 +141,84 @@ TEST_F(ReleaseObjects, SomebodyElsesSecretIsNotOverwritten) {
     server_.put("secrets/demo-user-billing", {});
     EXPECT_EQ(publish("{name: billing}").at(0).code, "USER_SECRET_NOT_WRITTEN");
     EXPECT_FALSE(server_.object("secrets/demo-user-billing").isMember("data"));
+}
+
+TEST_F(ReleaseObjects, ASecretIsDeliveredOnlyWithItsOwnersConsent) {
+    constexpr const char* kTarget = "default kafka billing\n";
+    store_password();
+    EXPECT_EQ(publish("{name: billing}", kTarget).at(0).outlook, Notice::Outlook::none);
+    const auto offer = [&](const char* cluster, const char* user) {
+        Json::Value secret;
+        secret["metadata"]["annotations"]["ballast.dev/cluster"] = cluster;
+        secret["metadata"]["annotations"]["ballast.dev/user"] = user;
+        server_.put("secrets/kafka", secret);
+        return publish("{name: billing}", kTarget).size();
+    };
+    EXPECT_EQ(offer("other/demo", "billing") + offer("default/demo", "shop"), 2U);
+    EXPECT_FALSE(server_.object("secrets/kafka").isMember("data"));
+    EXPECT_EQ(offer("default/demo", "billing"), 0U);
+    EXPECT_EQ(server_.secret("kafka", "password"), "hunter2");
+    std::filesystem::remove_all(root_.path() / "users/billing");
+    EXPECT_THAT(publish("{name: billing, delete: true}", kTarget), IsEmpty());
+    EXPECT_FALSE(server_.object("secrets/kafka").isMember("data"));
+    EXPECT_THAT(server_.ids("secrets"), ElementsAre("secrets/kafka"));
+}
+
+TEST_F(ReleaseObjects, FluxIsToldNotToPruneWhatAnEarlierReleaseHasMarked) {
+    auto service = ballast::test::chart_object("kafka");
+    service["metadata"]["annotations"]["ballast.dev/in-use"] = "true";
+    server_.put("services/demo-kafka-out-0", service);
+    keep(with_brokers(1), nullptr);
+    EXPECT_THAT(to_json(server_.object("services/demo-kafka-out-0")),
+                HasSubstr(R"("kustomize.toolkit.fluxcd.io/prune":"disabled")"));
+}
+
+TEST_F(ReleaseObjects, LeftoversAreDeletedOnlyAfterHelmHasUninstalledTheCluster) {
+    auto object = ballast::test::chart_object("kafka");
+    server_.put("statefulsets/rendered", object);
+    object["metadata"]["annotations"]["meta.helm.sh/release-name"] = "demo";
+    for (const auto* id : {"statefulsets/pool", "services/out", "persistentvolumeclaims/data"}) {
+        server_.put(id, object);
+    }
+    for (const auto* id : {"configmaps/demo", "services/demo-coordinator"}) {
+        server_.put(id, {});
+        EXPECT_FALSE(run_here(remove_leftovers(server_.api(), "demo")));
+        server_.remove(id);
+    }
+    EXPECT_THAT(run_here(remove_leftovers(server_.api(), "demo")).value(),
+                ElementsAre("statefulsets/pool", "services/out"));
+}
+
+TEST(FieldOwners, GoBackToTheChartWithoutTheReplicas) {
+    const std::string helm =
+        R"({"fieldsV1":{"f:spec":{"f:serviceName":{}}},"manager":"helm","operation":"Apply"})";
+    const auto owned_by = [](const std::string& entries) {
+        return parse_json(R"({"metadata": {"managedFields": [)" + entries + "]}}").value();
+    };
+    const auto written = [](const std::string& field) {
+        return R"({"manager": "ballast-for-chart", "operation": "Update", "fieldsV1": {"f:spec": {")" +
+               field + R"(": {}}}})";
+    };
+    const auto owners = [](const Json::Value& object) {
+        return to_json(field_owners_patch(object)["metadata"]["managedFields"]);
+    };
+    EXPECT_TRUE(field_owners_patch(owned_by(helm)).isNull());
+    EXPECT_THAT(owners(owned_by(helm + "," + written("f:template"))),
+                HasSubstr(R"({"f:serviceName":{},"f:template":{}}},"manager":"helm")"));
+    for (const auto& since : {std::string(), helm + ","}) {
+        auto restored = owned_by(since + written("f:replicas"));
+        record_field_owners(owned_by(helm), restored);
+        EXPECT_EQ(owners(restored), "[" + helm + "]");
+    }
+}
+
+TEST(ClaimLabels, AreAddedOnce) {
+    Json::Value set;
+    EXPECT_TRUE(label_patch(set, {}).isNull());
+    set["metadata"]["annotations"]["ballast.dev/claim-labels"] = R"({"backup": "daily"})";
+    const auto patch = label_patch(set, {});
+    EXPECT_EQ(to_json(patch), R"({"metadata":{"labels":{"backup":"daily"}}})");
+    EXPECT_TRUE(label_patch(set, patch).isNull());
 }
 
 TEST(UserSecretName, DiffersForUsersThatKubernetesWouldSpellAlike) {
