@@ -98,7 +98,8 @@ Agent::Agent(Inputs inputs)
                  .reader = log_readers_,
                  .clock = clock_,
                  .folders = in_.folders,
-                 .node = node_}),
+                 .node = node_,
+                 .facts = watch_.facts()}),
       jvm_watch_(
           {.loop = loop_.get_executor(),
            .thread = collector_.thread(),

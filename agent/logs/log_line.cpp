@@ -176,6 +176,10 @@ LogLevel native_level(std::string_view line) {
         lower.contains("aborting due to")) {
         return LogLevel::fatal;
     }
+    // Java 25 prints such lines whenever JMX is on, and then starts normally.
+    if (is_unified_log(line) && line.contains("[error][cds]")) {
+        return LogLevel::warn;
+    }
     if (line.starts_with("Error") || line.contains("Exception") || lower.contains("error:") ||
         lower.contains("outofmemoryerror") || lower.contains("[error]") ||
         lower.contains("could not ") || lower.starts_with("unrecognized ") ||

@@ -81,6 +81,38 @@ Alarm above_zero_lately(const GaugeHistory& history, const SymptomSubject& /*nod
                : std::nullopt;
 }
 
+// For a count of errors. Kafka repeats an upload every 30 s, and one failure alone is routine.
+Alarm keeps_counting(const GaugeHistory& history, const SymptomSubject& /*node*/) {
+    const auto now = history.back().at;
+    std::vector<SteadyTime> rises;
+    double errors = 0;
+    for (std::size_t i = 1; i < history.size(); ++i) {
+        const auto more = history[i].sum() - history[i - 1].sum();
+        if (more > 0 && now - history[i].at <= seconds{90}) {
+            rises.push_back(history[i].at);
+            errors += more;
+        }
+    }
+    return !rises.empty() && now - rises.back() <= seconds{45} &&
+                   rises.back() - rises.front() >= seconds{20}
+               ? Alarm({.measured = fmt::format("{:.0f}", errors)})
+               : std::nullopt;
+}
+
+Alarm lag_keeps_growing(const GaugeHistory& history, const SymptomSubject& /*node*/) {
+    constexpr seconds kSpan{300};
+    const auto lag = history.back().sum();
+    if (!holds_over(history, kSpan, [](double bytes) { return bytes > 0; })) {
+        return std::nullopt;
+    }
+    const auto older = readings_over(history, kSpan).front().sum();
+    const auto middle = readings_over(history, kSpan / 2).front().sum();
+    return holds_over(history, seconds{60}, [&](double bytes) { return bytes > middle; }) &&
+                   middle > older
+               ? Alarm({.measured = rounded_size(static_cast<std::int64_t>(lag))})
+               : std::nullopt;
+}
+
 Alarm fills_the_heap(const GaugeHistory& history, const SymptomSubject& node) {
     constexpr double kBytesOfProducerId = 300;  // 272 were measured with Kafka 4.4.
     constexpr double kHeapShare = 0.2;
@@ -168,6 +200,10 @@ constexpr std::string_view kRestartAdvice =
 constexpr std::string_view kLoadAdvice =
     "run `ballast top --clients` to see who causes the load; limit that client with `ballast quota "
     "set`, or add brokers";
+
+constexpr std::string_view kRemoteReadAdvice =
+    "repair the remote storage or its credentials, as `ballast logs {node} --level ERROR --since "
+    "10m` shows them; Kafka tries again by itself";
 
 constexpr std::array kGaugeRows{
     GaugeRow{
@@ -280,6 +316,42 @@ constexpr std::array kGaugeRows{
              .severity = kInformation,
              .finding = "the network threads are busy {measured} of the time",
              .advice = kLoadAdvice},
+    GaugeRow{
+        .gauge = {"kafka.server:type=BrokerTopicMetrics,name=RemoteCopyErrorsPerSec", "Count"},
+        .rule = keeps_counting,
+        .code = agent_api::kRemoteUploadsBehind,
+        .severity = kWarning,
+        .finding = "{measured} uploads to tiered storage have failed lately, so the broker keeps "
+                   "these segments on its disk",
+        .advice = "repair the remote storage or its credentials, as `ballast logs {node} --level "
+                  "ERROR --since 10m` shows them; Kafka then catches up by itself. A lower "
+                  "local.retention.ms frees nothing meanwhile, so enlarge the disk if it fills"},
+    GaugeRow{.gauge = {"kafka.server:type=BrokerTopicMetrics,name=RemoteCopyLagBytes"},
+             .rule = lag_keeps_growing,
+             .code = agent_api::kRemoteUploadsBehind,
+             .severity = kWarning,
+             .finding = "{measured} wait for their upload to tiered storage, and that has grown "
+                        "for five minutes",
+             .advice = "check the throughput of the remote storage, and raise "
+                       "remote.log.manager.copy.max.bytes.per.second or "
+                       "remote.log.manager.copier.thread.pool.size with `ballast apply`"},
+    GaugeRow{
+        .gauge = {"kafka.server:type=BrokerTopicMetrics,name=RemoteFetchErrorsPerSec", "Count"},
+        .rule = keeps_counting,
+        .code = "REMOTE_READS_FAIL",
+        .severity = kWarning,
+        .finding = "{measured} reads from tiered storage have failed lately, so consumers "
+                   "cannot read old records",
+        .advice = kRemoteReadAdvice},
+    GaugeRow{
+        .gauge = {"kafka.server:type=BrokerTopicMetrics,name=BuildRemoteLogAuxStateErrorsPerSec",
+                  "Count"},
+        .rule = keeps_counting,
+        .code = "REMOTE_READS_FAIL",
+        .severity = kWarning,
+        .finding = "{measured} reads from tiered storage have failed lately, so new replicas on "
+                   "this broker cannot begin to copy",
+        .advice = kRemoteReadAdvice},
     GaugeRow{.gauge = {kProduceTime, "Count"},
              .detail = {kProduceTime, "Mean"},
              .rule = takes_a_second,

@@ -15,6 +15,7 @@
 #include "agent/symptoms/connections.hpp"
 #include "agent/symptoms/cpu_shortage.hpp"
 #include "agent/symptoms/disk_probes.hpp"
+#include "agent/symptoms/remote_storage.hpp"
 #include "common/base/files.hpp"
 #include "common/base/properties.hpp"
 #include "common/base/text.hpp"
@@ -100,6 +101,7 @@ struct SymptomWatch::State : std::enable_shared_from_this<State> {
         ClientHistory clients = {};
         VoterHistory voter = {};
         CpuHistory cpu = {};
+        RemoteStorageHistory remote = {};
         SteadyTime next_cpu_reading{};
         std::vector<agent_api::Symptom> of_connections = {};
         SteadyTime next_check{};
@@ -205,6 +207,9 @@ struct SymptomWatch::State : std::enable_shared_from_this<State> {
                           });
         }
         next.jvm_started = jvm->started;
+        if (auto symptom = jvm->remote.loading(now)) {
+            next.found.push_back(*std::move(symptom));
+        }
         // A JVM that starts or stops has errors and odd gauges that mean nothing.
         if (parts.node.state() != agent::State::serving &&
             parts.node.state() != agent::State::frozen) {
@@ -226,6 +231,7 @@ struct SymptomWatch::State : std::enable_shared_from_this<State> {
                           read_cpu(shared_from_this(), jvm, static_cast<pid_t>(report.pid)),
                           net::detached);
         }
+        jvm->remote.explain(next.found, parts.facts.dirs, now);
         jvm->cpu.explain(next.found, node, report.ready);
         next.produce_ms = jvm->gauges.produce_ms(now);
         next.completes_writes = jvm->gauges.completes_writes(now);
@@ -277,6 +283,7 @@ void SymptomWatch::on_entry(const LogEntry& entry) {
     state_->log.add(entry, now);
     if (state_->jvm && entry.level == LogLevel::info) {
         state_->jvm->clients.add_log_message(entry.message, now);
+        state_->jvm->remote.add_log_message(entry.message, now);
     }
 }
 

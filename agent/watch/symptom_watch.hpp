@@ -10,6 +10,7 @@
 
 #include "agent/node/node.hpp"
 #include "agent/symptoms/jvm_readings.hpp"
+#include "agent/watch/running_watch.hpp"
 #include "common/cluster/node_folder.hpp"
 
 namespace ballast::agent {
@@ -23,6 +24,7 @@ class SymptomWatch {
         const Clock& clock;
         NodeFolder folders;
         const Node& node;
+        const RunningFacts& facts;
     };
 
     explicit SymptomWatch(Parts parts);

@@ -96,6 +96,7 @@ healing: {}  # {deadBrokerAfter: 30m} re-replicates the partitions of one dead b
 # users: [{name: billing, acls: [{operations: [produce], topics: [orders]}]}]
 # acls: []
 # quotas: []
+# groups: [{name: workers, config: {share.auto.offset.reset: earliest}}]
 # confirmAccess: []            # the codes of refused changes to access; each counts once
 
 operations:

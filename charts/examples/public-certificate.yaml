@@ -13,3 +13,5 @@ kafka:
       certificates: /secrets/public-tls
       advertised: "broker-{id}.kafka.example.org:9094"
       annotations: {external-dns.alpha.kubernetes.io/hostname: "broker-{id}.kafka.example.org"}
+      bootstrap: "any.kafka.example.org:9094"
+      bootstrapAnnotations: {external-dns.alpha.kubernetes.io/hostname: any.kafka.example.org}

@@ -27,6 +27,8 @@ inline constexpr const char* kMovingBetweenDisks = "MOVING_BETWEEN_DISKS";
 inline constexpr const char* kGcPausesLong = "GC_PAUSES_LONG";
 inline constexpr const char* kCpuThrottled = "CPU_THROTTLED";
 inline constexpr const char* kCpuPressure = "CPU_PRESSURE";
+inline constexpr const char* kRemoteUploadsBehind = "REMOTE_UPLOADS_BEHIND";
+inline constexpr const char* kRemoteIndexLoading = "REMOTE_INDEX_LOADING";
 
 // A severity that a newer agent adds counts as information.
 inline constexpr const char* kInformation = "info";

@@ -45,6 +45,21 @@ void check_topics(const std::vector<DeclaredTopic>& topics, Findings& out) {
     }
 }
 
+// Only the brokers know which settings exist.
+void check_groups(const std::vector<DeclaredGroup>& groups, Findings& out) {
+    std::set<std::string_view> names;
+    for (std::size_t i = 0; i < groups.size(); ++i) {
+        const auto& name = groups[i].name;
+        const auto key = fmt::format("groups[{}].name", i);
+        if (name.empty() || has_control_character(name)) {
+            out.add(key, "the group ID is missing or has a control character",
+                    "use the group.id of its consumers");
+        } else if (!names.insert(name).second) {
+            out.add(key, fmt::format("group {} is declared twice", name), "merge the two entries");
+        }
+    }
+}
+
 void check_acl(const std::string& key, const DeclaredAcl& acl, Findings& out) {
     static const Words kOperations{"produce",
                                    "consume",
@@ -146,6 +161,7 @@ void check_user(const std::string& key, const DeclaredUser& user, Findings& out)
 
 void check_declarations(const Declarations& declared, Findings& out) {
     check_topics(declared.topics, out);
+    check_groups(declared.groups, out);
     for (const auto& mark : declared.confirm_access) {
         if (!mark.starts_with(std::string(kAccessMark) + kBeforeCode) ||
             std::ranges::count(mark, kBeforeCode) > 1) {
@@ -197,6 +213,10 @@ void check_declarations_fit(const Document& document, Findings& out) {
                     fmt::format("{} replicas need as many brokers", topic.replicas),
                     fmt::format("use at most {}", broker_count(document.kafka)));
         }
+    }
+    if (!declared.groups.empty() && document.kafka.version.starts_with("3.")) {
+        out.add("groups", "groups have settings only from Kafka 4.0 on",
+                "remove the key, or upgrade Kafka first");
     }
     const auto needs_authorizer = [&](const std::string& key, bool has_acls) {
         if (has_acls && !has_authorizer(document)) {

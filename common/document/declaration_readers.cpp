@@ -98,6 +98,11 @@ constexpr std::array<EntryKey<DeclaredTopic>, 6> kTopicKeys{
      {"confirm", into_member<read_topic_settings, &DeclaredTopic::confirm>},
      {"delete", into_member<read_boolean, &DeclaredTopic::is_deleted>}}};
 
+constexpr std::array<EntryKey<DeclaredGroup>, 3> kGroupKeys{
+    {{"name", into_member<read_string, &DeclaredGroup::name>},
+     {"config", into_member<read_topic_settings, &DeclaredGroup::config>},
+     {"confirm", into_member<read_topic_settings, &DeclaredGroup::confirm>}}};
+
 constexpr std::array<EntryKey<DeclaredAcl>, 10> kAclKeys{
     {{"user", into_member<read_string, &DeclaredAcl::user>},
      {"operations", into_member<read_one_or_more, &DeclaredAcl::operations>},
@@ -158,6 +163,13 @@ void read_declared_quotas(Document& document, const std::string& path, const yam
     document.declared.is_given = true;
     read_entries(document.declared.quotas, kQuotaKeys,
                  "{client: reports, limits: {consumer_byte_rate: 10M}}", path, node, out);
+}
+
+void read_declared_groups(Document& document, const std::string& path, const yaml::Node& node,
+                          Reporter& out) {
+    document.declared.is_given = true;
+    read_entries(document.declared.groups, kGroupKeys,
+                 "{name: workers, config: {share.auto.offset.reset: earliest}}", path, node, out);
 }
 
 void read_access_codes(Document& document, const std::string& path, const yaml::Node& node,

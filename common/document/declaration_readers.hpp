@@ -1,4 +1,4 @@
-// Reads the lists `topics`, `users`, `acls`, `quotas` and `confirmAccess`, as rows of the schema.
+// Reads `topics`, `users`, `acls`, `quotas`, `groups` and `confirmAccess`, as rows of the schema.
 #pragma once
 
 #include <string>
@@ -14,6 +14,8 @@ void read_declared_users(Document& document, const std::string& path, const yaml
 void read_declared_acls(Document& document, const std::string& path, const yaml::Node& node,
                         Reporter& out);
 void read_declared_quotas(Document& document, const std::string& path, const yaml::Node& node,
+                          Reporter& out);
+void read_declared_groups(Document& document, const std::string& path, const yaml::Node& node,
                           Reporter& out);
 void read_access_codes(Document& document, const std::string& path, const yaml::Node& node,
                        Reporter& out);

@@ -59,6 +59,14 @@ std::string entry_text(const DeclaredTopic& topic) {
         .str();
 }
 
+std::string entry_text(const DeclaredGroup& group) {
+    return FlowMap()
+        .text("name", group.name)
+        .map("config", group.config)
+        .map("confirm", group.confirm)
+        .str();
+}
+
 std::string entry_text(const DeclaredAcl& acl) {
     return FlowMap()
         .text("user", acl.user)
@@ -124,6 +132,9 @@ std::map<std::pair<std::string, std::string>, std::string> entries_by_identity(
     for (const auto& quota : declared.quotas) {
         entries[{"quotas", quota_entity(quota).str()}] = entry_text(quota);
     }
+    for (const auto& group : declared.groups) {
+        entries[{"groups." + group.name, ""}] = entry_text(group);
+    }
     entries[{"confirmAccess", ""}] = join(declared.confirm_access, ", ");
     return entries;
 }
@@ -144,7 +155,7 @@ std::string access_line(std::vector<std::string> codes) {
 std::string to_yaml(const Declarations& declared) {
     return section_text("topics", declared.topics) + section_text("users", declared.users) +
            section_text("acls", declared.acls) + section_text("quotas", declared.quotas) +
-           access_line(declared.confirm_access);
+           section_text("groups", declared.groups) + access_line(declared.confirm_access);
 }
 
 std::string confirm_line(const TextMap& confirm) {

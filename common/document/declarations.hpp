@@ -23,6 +23,15 @@ struct DeclaredTopic {
     bool operator==(const DeclaredTopic&) const = default;
 };
 
+// The settings of a consumer, share or streams group.
+struct DeclaredGroup {
+    std::string name;
+    TextMap config = {};
+    TextMap confirm = {};  // as for a topic
+
+    bool operator==(const DeclaredGroup&) const = default;
+};
+
 // The value in `confirm` that allows a setting to return to the broker default.
 inline constexpr const char* kConfirmsDefault = "default";
 // A value in `confirm` can end with this character and a code that a refusal has printed.
@@ -79,13 +88,16 @@ struct Declarations {
     std::vector<DeclaredQuota> quotas;
     // The codes with which refusals offered to confirm the file's changes to access.
     std::vector<std::string> confirm_access = {};
-    // False if the file has none of the four keys. Such a file leaves the declarations as they are.
+    // False if the file has none of the lists. Such a file leaves the declarations as they are.
     bool is_given = false;
+    std::vector<DeclaredGroup> groups = {};
 
-    bool empty() const { return topics.empty() && users.empty() && acls.empty() && quotas.empty(); }
+    bool empty() const {
+        return topics.empty() && users.empty() && acls.empty() && quotas.empty() && groups.empty();
+    }
 };
 
-// The four keys and `confirmAccess` as they are appended to cluster.yaml. Empty lists are left out.
+// The lists and `confirmAccess` as they are appended to cluster.yaml. Empty lists are left out.
 std::string to_yaml(const Declarations& declared);
 
 // Returns `confirm: {...}` as it can be pasted into an entry.

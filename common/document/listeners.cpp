@@ -137,6 +137,8 @@ Document with_addresses_of_other_brokers(const Document& source, Document target
             listener.brokers.erase(id);
             if (same->brokers.contains(id)) {
                 listener.brokers[id] = same->brokers.at(id);
+            } else if (listener.advertised.empty() && !same->advertised.empty()) {
+                listener.brokers[id] = same->advertised;
             }
         }
     }

@@ -300,6 +300,9 @@ constexpr std::array kSchema{
     SchemaKey{"quotas", "list", "`[]`", "[Declared quotas](../declarations.md#quotas).",
               "The quotas of client IDs, IP addresses and defaults.", kNoRestart,
               read_declared_quotas},
+    SchemaKey{"groups", "list", "`[]`", "[Declared groups](../declarations.md#groups).",
+              "The settings of consumer, share and streams groups.", kNoRestart,
+              read_declared_groups},
     SchemaKey{"confirmAccess", "string or list", "None", "The codes that refusals print.",
               "[Confirms](../declarations.md#confirm-a-change-to-access) once that revoked rights "
               "return, or that a deny ACL or a resource's last ACL is removed.",

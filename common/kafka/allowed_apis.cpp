@@ -21,6 +21,7 @@ constexpr std::array kAllowed{
     AllowedApi{metadata, RelayRight::reads},
     AllowedApi{api_versions, RelayRight::reads},
     AllowedApi{describe_configs, RelayRight::reads},
+    AllowedApi{list_config_resources, RelayRight::reads},
     AllowedApi{describe_log_dirs, RelayRight::reads},
     AllowedApi{list_partition_reassignments, RelayRight::reads},
     AllowedApi{describe_cluster, RelayRight::reads},

@@ -10,7 +10,7 @@ namespace ballast::kafka {
 
 namespace {
 
-constexpr std::array<Api, 48> kApis{{
+constexpr std::array<Api, 49> kApis{{
     {ApiKey::produce, "Produce", 9, 9, 9},
     {ApiKey::fetch, "Fetch", 12, 12, 12},
     {ApiKey::list_offsets, "ListOffsets", 6, 6, 6},
@@ -51,6 +51,7 @@ constexpr std::array<Api, 48> kApis{{
     {ApiKey::unregister_broker, "UnregisterBroker", 0, 0, 0},
     {ApiKey::list_transactions, "ListTransactions", 0, 0, 0},
     {ApiKey::consumer_group_describe, "ConsumerGroupDescribe", 0, 0, 0},
+    {ApiKey::list_config_resources, "ListConfigResources", 1, 1, 0},
     {ApiKey::describe_topic_partitions, "DescribeTopicPartitions", 0, 0, 0},
     {ApiKey::share_group_describe, "ShareGroupDescribe", 1, 1, 0},
     {ApiKey::add_raft_voter, "AddRaftVoter", 0, 0, 0},

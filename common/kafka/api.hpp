@@ -54,6 +54,7 @@ enum class ApiKey : std::int16_t {
     unregister_broker = 64,
     list_transactions = 66,
     consumer_group_describe = 69,
+    list_config_resources = 74,
     describe_topic_partitions = 75,
     share_group_describe = 77,
     add_raft_voter = 80,

@@ -21,6 +21,7 @@ enum class ConfigSource : std::int8_t {
     static_broker = 4,
     built_in = 5,
     broker_logger = 6,
+    group = 8,
 };
 
 struct DescribeConfigs {

@@ -1,15 +1,16 @@
 # Jars from Maven into the cache; source after lib.sh.
 # shellcheck shell=bash
 
-# write_pom FILE GROUP:ARTIFACT:VERSION...: a pom that asks for these.
+# write_pom FILE GROUP:ARTIFACT:VERSION[:CLASSIFIER]...: a pom that asks for these.
 write_pom() {
-  local file=$1 group artifact version
+  local file=$1 group artifact version classifier
   shift
   {
     echo '<project xmlns="http://maven.apache.org/POM/4.0.0"><modelVersion>4.0.0</modelVersion>'
     echo '<groupId>ballast</groupId><artifactId>fetch</artifactId><version>1</version><dependencies>'
-    while IFS=: read -r group artifact version; do
+    while IFS=: read -r group artifact version classifier; do
       echo "<dependency><groupId>$group</groupId><artifactId>$artifact</artifactId><version>$version</version>"
+      [ -z "$classifier" ] || echo "<classifier>$classifier</classifier>"
       # A part of Prometheus' client that its own release lacks.
       echo '<exclusions><exclusion><groupId>io.prometheus</groupId>'
       echo '<artifactId>prometheus-metrics-tracer-initializer</artifactId></exclusion></exclusions></dependency>'
@@ -30,7 +31,7 @@ fetch_jars() {
   local folder=$1 name=$2 jar try work
   shift
   jar=${name#*:}
-  if [ -e "$folder/${jar/:/-}.jar" ]; then
+  if [ -e "$folder/${jar//:/-}.jar" ]; then
     say "  $folder already exists"
     return
   fi

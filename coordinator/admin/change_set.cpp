@@ -22,7 +22,8 @@ Result<void> for_each_change(const ChangeSet& changes, Visit visit) {
     TRY_VOID(each(changes.topics));
     TRY_VOID(each(changes.brokers));
     TRY_VOID(each(changes.quotas));
-    return each(changes.acls);
+    TRY_VOID(each(changes.acls));
+    return each(changes.groups);
 }
 
 // Kafka cannot validate ACLs.

@@ -13,6 +13,7 @@ struct ChangeSet {
     std::vector<guard::BrokerChange> brokers = {};
     std::vector<guard::QuotaChange> quotas = {};
     std::vector<guard::AclChange> acls = {};
+    std::vector<guard::GroupChange> groups = {};
     bool is_import = false;
 };
 

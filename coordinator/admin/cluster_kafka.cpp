@@ -13,7 +13,7 @@ using kafka::ApiKey;
 
 constexpr std::chrono::seconds kLargeRequest{15};
 
-Result<void> ask_about_brokers(const AdminCluster& cluster, const std::string& request) {
+Result<void> ask_about_settings(const AdminCluster& cluster, const std::string& request) {
     TRY(const auto results, ask_kafka(cluster, ApiKey::incremental_alter_configs, request,
                                       kafka::decode_incremental_alter_configs, kLargeRequest));
     for (const auto& result : results) {
@@ -82,6 +82,16 @@ Result<UserState> ClusterKafka::read_user(const document::DeclaredUser& user,
     return read_declared_user(cluster_, document_, user, logins);
 }
 
+Result<std::map<std::string, coordinator::GroupSettings>> ClusterKafka::read_groups(
+    const std::vector<std::string>& names) {
+    return ask_any_broker<std::map<std::string, coordinator::GroupSettings>>(
+        broker_agents(cluster_),
+        [&](kafka::Exchange& exchange, kafka::CallLimit limit) {
+            return coordinator::read_group_settings(exchange, names, limit);
+        },
+        kLargeRequest);
+}
+
 guard::AclContext ClusterKafka::acl_context() {
     guard::AclContext context{.metadata_version = read_metadata_version(cluster_).value_or(0)};
     auto document = cluster_.document();
@@ -108,7 +118,11 @@ Result<void> ClusterKafka::validate(const guard::TopicChange& change) {
 }
 
 Result<void> ClusterKafka::validate(const guard::BrokerChange& change) {
-    return ask_about_brokers(cluster_, guard::validation_for(change));
+    return ask_about_settings(cluster_, guard::validation_for(change));
+}
+
+Result<void> ClusterKafka::validate(const guard::GroupChange& change) {
+    return ask_about_settings(cluster_, guard::validation_for(change));
 }
 
 Result<void> ClusterKafka::validate(const guard::QuotaChange& change) {
@@ -132,7 +146,11 @@ Result<void> ClusterKafka::send(const Approved<guard::TopicDeletion>& change) {
 }
 
 Result<void> ClusterKafka::send(const Approved<guard::BrokerChange>& change) {
-    return ask_about_brokers(cluster_, request_for(change));
+    return ask_about_settings(cluster_, request_for(change));
+}
+
+Result<void> ClusterKafka::send(const Approved<guard::GroupChange>& change) {
+    return ask_about_settings(cluster_, request_for(change));
 }
 
 Result<void> ClusterKafka::send(const Approved<guard::AclChange>& change) {

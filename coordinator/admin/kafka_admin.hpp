@@ -4,6 +4,7 @@
 
 #include "coordinator/admin/topics/topic_client.hpp"
 #include "coordinator/guard/guard.hpp"
+#include "coordinator/inventory/group_settings.hpp"
 #include "coordinator/inventory/inventory.hpp"
 
 namespace ballast {
@@ -42,12 +43,16 @@ class KafkaAdmin {
     // `logins` are those of the inventory.
     virtual Result<UserState> read_user(const document::DeclaredUser& user,
                                         const std::set<std::string>& logins) = 0;
+    // A group need not exist to have settings.
+    virtual Result<std::map<std::string, coordinator::GroupSettings>> read_groups(
+        const std::vector<std::string>& groups) = 0;
     virtual guard::AclContext acl_context() = 0;
 
     // These return the refusal that the change would get.
     virtual Result<void> validate(const guard::TopicCreation& change) = 0;
     virtual Result<void> validate(const guard::TopicChange& change) = 0;
     virtual Result<void> validate(const guard::BrokerChange& change) = 0;
+    virtual Result<void> validate(const guard::GroupChange& change) = 0;
     virtual Result<void> validate(const guard::QuotaChange& change) = 0;
     virtual Result<void> validate(const document::DeclaredUser& user) = 0;
 
@@ -55,6 +60,7 @@ class KafkaAdmin {
     virtual Result<void> send(const Approved<guard::TopicChange>& change) = 0;
     virtual Result<void> send(const Approved<guard::TopicDeletion>& change) = 0;
     virtual Result<void> send(const Approved<guard::BrokerChange>& change) = 0;
+    virtual Result<void> send(const Approved<guard::GroupChange>& change) = 0;
     virtual Result<void> send(const Approved<guard::AclChange>& change) = 0;
     virtual Result<void> send(const Approved<guard::QuotaChange>& change) = 0;
     virtual Result<void> send(const Approved<guard::UserChange>& change,

@@ -112,6 +112,11 @@ struct OffsetChange {
     std::int64_t skipped_records = 0;
 };
 
+struct GroupChange {
+    std::string group;
+    std::vector<SettingChange> settings = {};
+};
+
 struct GroupDeletion {
     std::string group;
 };
@@ -126,6 +131,7 @@ Effects effects_of(const AclChange& change);
 Effects effects_of(const QuotaChange& change);
 Effects effects_of(const UserChange& change);
 Effects effects_of(const OffsetChange& change);
+Effects effects_of(const GroupChange& change);
 Effects effects_of(const GroupDeletion& change);
 
 }  // namespace ballast::guard

@@ -141,6 +141,10 @@ std::string request_for(const Approved<OffsetChange>& change) {
                : kafka::encode_offset_commit(change->group, change->offsets);
 }
 
+std::string request_for(const Approved<GroupChange>& change) {
+    return encode_settings({kafka::ResourceType::group, change->group}, change->settings, false);
+}
+
 std::string request_for(const Approved<GroupDeletion>& change) {
     return kafka::encode_delete_groups({change->group});
 }
@@ -156,6 +160,10 @@ TopicRequests validation_for(const TopicChange& change, milliseconds timeout) {
 
 std::string validation_for(const BrokerChange& change) {
     return encode_settings({kafka::ResourceType::broker, ""}, change.settings, true);
+}
+
+std::string validation_for(const GroupChange& change) {
+    return encode_settings({kafka::ResourceType::group, change.group}, change.settings, true);
 }
 
 std::string validation_for(QuotaChange change) {

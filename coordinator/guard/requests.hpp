@@ -41,11 +41,13 @@ std::string request_for(const Approved<QuotaChange>& change);
 std::string request_for(const Approved<UserChange>& change, kafka::ScramMechanism mechanism,
                         std::string_view password, std::string_view salt);
 std::string request_for(const Approved<OffsetChange>& change);
+std::string request_for(const Approved<GroupChange>& change);
 std::string request_for(const Approved<GroupDeletion>& change);
 
 std::string validation_for(const TopicCreation& change, std::chrono::milliseconds timeout);
 TopicRequests validation_for(const TopicChange& change, std::chrono::milliseconds timeout);
 std::string validation_for(const BrokerChange& change);
+std::string validation_for(const GroupChange& change);
 std::string validation_for(QuotaChange change);
 
 }  // namespace ballast::guard

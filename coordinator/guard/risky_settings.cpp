@@ -40,8 +40,16 @@ bool turns_off(std::string_view from, std::string_view to) {
     return to != "true" && from != "false";
 }
 
+bool starts_later(std::string_view from, std::string_view to) {
+    return to != "earliest" && from != "latest" && from != to;
+}
+
+bool clears(std::string_view from, std::string_view to) {
+    return !from.empty() && (to.empty() || to == kUnknown);
+}
+
 struct RiskySetting {
-    std::string_view topic_key;
+    std::string_view topic_key;  // or that of a group
     std::string_view broker_key;
     bool (*loses)(std::string_view from, std::string_view to);
     std::string_view risk;
@@ -82,6 +90,12 @@ constexpr auto kRiskySettings = std::to_array<RiskySetting>({
      "records in tiered storage are lost when their index in __remote_log_metadata expires", "-1"},
     {"remote.storage.enable", "", turns_off, kDropsRemote},
     {"remote.log.delete.on.disable", "", turns_on, kDropsRemote},
+    {"share.delivery.count.limit", "", lowers,
+     "a record that consumers keep releasing is given up after fewer attempts"},
+    {"share.auto.offset.reset", "", starts_later,
+     "the group skips the existing records of partitions that it has not read yet"},
+    {"errors.deadletterqueue.topic.name", "", clears,
+     "records that the group gives up no longer go to a dead letter topic"},
 });
 
 }  // namespace

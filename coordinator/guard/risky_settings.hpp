@@ -1,4 +1,4 @@
-// The settings of topics and brokers that can lose records.
+// The settings of topics, groups and brokers that can lose records.
 #pragma once
 
 #include <optional>

@@ -82,7 +82,8 @@ class ResourceReader {
                 into_.left_out.push_back(
                     resource + ": --helm-values converts its listeners, metrics rules and labels");
             } else if (is_of_chosen_cluster(resource, below(root, {"metadata"}))) {
-                import_chart_values(resource, below(root, {"spec"}), into_.values, into_.left_out);
+                import_chart_values(resource, below(root, {"spec"}), into_.values, into_.left_out,
+                                    into_.warnings);
             }
             return {};
         }

@@ -20,13 +20,17 @@ using Path = std::initializer_list<std::string_view>;
 // Remembers which fields were converted, so that it can name all others.
 class SpecReader {
   public:
-    SpecReader(const std::string& resource, Json::Value& values, std::vector<std::string>& left_out)
-        : resource_(resource), values_(values), left_out_(left_out) {}
+    SpecReader(const std::string& resource, Json::Value& values, std::vector<std::string>& left_out,
+               std::vector<std::string>& warnings)
+        : resource_(resource), values_(values), left_out_(left_out), warnings_(warnings) {}
 
     void read(const Node& spec) {
         const auto& kafka = resource_.starts_with("Kafka ") ? below(spec, {"kafka"}) : spec;
         for (const auto& listener : below(kafka, {"listeners"}).items) {
             read_listener(listener);
+        }
+        if (!below(kafka, {"listeners"}).items.empty()) {
+            close_default_port();
         }
         read_rules("kafka", kafka);
         read_rules("zookeeper", below(spec, {"zookeeper"}));
@@ -39,6 +43,7 @@ class SpecReader {
     const std::string& resource_;
     Json::Value& values_;
     std::vector<std::string>& left_out_;
+    std::vector<std::string>& warnings_;
     std::set<const Node*> taken_;
 
     static bool is_controller_pool(const Node& spec) {
@@ -191,11 +196,13 @@ class SpecReader {
         const auto& names = below(bootstrap, {"alternativeNames"}).items;
         const auto& dns =
             below(bootstrap, {"annotations", "external-dns.alpha.kubernetes.io/hostname"}).text;
+        const auto name =
+            std::ranges::find_if(names, [](const Node& one) { return !one.text.contains('*'); });
         auto host = first_of(bootstrap, {"host"});
-        host = !host.empty()    ? host
-               : !names.empty() ? take(names.front(), {}).text
-               : !dns.empty()   ? dns
-                                : below(bootstrap, {"loadBalancerIP"}).text;
+        host = !host.empty()         ? host
+               : name != names.end() ? take(*name, {}).text
+               : !dns.empty()        ? dns
+                                     : below(bootstrap, {"loadBalancerIP"}).text;
         if (const auto own = address(host, usual_port(type, listener, bootstrap)); !own.empty()) {
             out["bootstrap"] = own;
             copy_text(out, "bootstrapLoadBalancerIP", bootstrap, {"loadBalancerIP"});
@@ -264,6 +271,37 @@ class SpecReader {
                      "a nodePort or loadBalancerIP";
     }
 
+    // Every broker listens on 9092, in plaintext unless the values say otherwise.
+    void close_default_port() {
+        Json::Value clients;
+        const auto strength = [](const Json::Value& one) {
+            return std::pair(one.isMember("authentication"), one["tls"].asBool());
+        };
+        for (const auto& listener : std::as_const(values_)["kafka"]["listeners"]) {
+            if (listener["name"] == "clients") {
+                return;
+            }
+            clients = strength(listener) > strength(clients) ? listener : clients;
+        }
+        if (clients.isNull()) {
+            warnings_.emplace_back(
+                "brokers also listen on 9092, without TLS or authentication; to change that, add "
+                "the listener `clients`");
+            return;
+        }
+        warnings_.push_back(
+            fmt::format("brokers also listen on 9092, with the same security as listener {}",
+                        clients["name"].asString()));
+        auto& added = values_["kafka"]["listeners"].append(Json::Value());
+        added["name"] = "clients";
+        added["port"] = ports::kBroker;
+        added["type"] = "internal";
+        added["tls"] = clients["tls"];
+        if (clients.isMember("authentication")) {
+            added["authentication"] = clients["authentication"];
+        }
+    }
+
     void read_listener(const Node& listener) {
         const auto subject =
             fmt::format("listener {} of {}", below(listener, {"name"}).text, resource_);
@@ -321,8 +359,8 @@ const Node& below(const Node& node, Path path) {
 }
 
 void import_chart_values(const std::string& resource, const Node& spec, Json::Value& values,
-                         std::vector<std::string>& left_out) {
-    SpecReader(resource, values, left_out).read(spec);
+                         std::vector<std::string>& left_out, std::vector<std::string>& warnings) {
+    SpecReader(resource, values, left_out, warnings).read(spec);
 }
 
 std::string values_to_yaml(const Json::Value& values) {

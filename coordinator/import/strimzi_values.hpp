@@ -17,7 +17,7 @@ const yaml::Node& below(const yaml::Node& node, std::initializer_list<std::strin
 // `resource` is like "Kafka my-cluster". Each field that is not converted gets a line in
 // `left_out`.
 void import_chart_values(const std::string& resource, const yaml::Node& spec, Json::Value& values,
-                         std::vector<std::string>& left_out);
+                         std::vector<std::string>& left_out, std::vector<std::string>& warnings);
 
 // The values as YAML. It is empty for null.
 std::string values_to_yaml(const Json::Value& values);

@@ -29,6 +29,8 @@ struct Inventory {
     std::optional<std::set<kafka::Acl>> acls;  // none: the brokers ask no authorizer
     std::set<std::string> logins =
         {};  // "alice SCRAM-SHA-512": to compare, since no password is here
+    // The settings of each group that has any.
+    std::map<std::string, std::map<std::string, std::string>> groups = {};
 
     bool operator==(const Inventory&) const = default;
 };

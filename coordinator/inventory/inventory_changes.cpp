@@ -129,6 +129,23 @@ void compare_brokers(InventoryChanges& changes, const Settings& present, const S
     }
 }
 
+void compare_groups(InventoryChanges& changes, const Inventory& present, const Inventory& wanted,
+                    bool prune) {
+    auto all = wanted.groups;
+    for (const auto& entry : present.groups) {
+        all.try_emplace(entry.first);
+    }
+    for (const auto& [name, settings] : all) {
+        const auto own = present.groups.find(name);
+        auto found = compare_settings(changes, "group " + name,
+                                      own == present.groups.end() ? Settings() : own->second,
+                                      settings, prune);
+        if (found != TopicRestoration{}) {
+            changes.groups[name] = std::move(found);
+        }
+    }
+}
+
 void compare_quotas(InventoryChanges& changes, const Quotas& present, const Quotas& wanted,
                     bool prune) {
     const std::map<std::string, double> none;
@@ -203,6 +220,7 @@ InventoryChanges compare(const Inventory& present, const Inventory& wanted, bool
         }
     }
     compare_brokers(changes, present.brokers, wanted.brokers, prune, elr);
+    compare_groups(changes, present, wanted, prune);
     compare_quotas(changes, present.quotas, wanted.quotas, prune);
     compare_acls(changes, present, wanted, prune);
     return changes;

@@ -31,10 +31,11 @@ struct InventoryChanges {
     std::vector<kafka::Acl> old_acls;    // to delete
     std::vector<std::string> left;       // what stays another, in words
     std::vector<std::string> postponed;  // The changes that are not safe now, in words.
+    std::map<std::string, TopicRestoration> groups = {};  // without partitions
 
     bool is_empty() const {
         return new_topics.empty() && topics.empty() && brokers.empty() && quotas.empty() &&
-               new_acls.empty() && old_acls.empty();
+               new_acls.empty() && old_acls.empty() && groups.empty();
     }
 };
 

@@ -195,6 +195,9 @@ Json::Value to_json_value(const Inventory& inventory) {
     for (const auto& login : inventory.logins) {
         out["logins"].append(login);
     }
+    for (const auto& [name, settings] : inventory.groups) {  // Up to 0.3.0, the member is refused.
+        out["groups"][name] = object_of(settings);
+    }
     if (inventory.acls) {
         out["acls"] = array_of(*inventory.acls);
     }
@@ -204,7 +207,7 @@ Json::Value to_json_value(const Inventory& inventory) {
 Result<Inventory> parse_inventory(std::string_view text) {
     TRY(const auto root, parse_json(text, {.bytes = kMost}));
     const JsonView view(root);
-    TRY_VOID(view.only({"topics", "brokers", "quotas", "acls", "logins"}));
+    TRY_VOID(view.only({"topics", "brokers", "quotas", "acls", "logins", "groups"}));
     // Asked as lists of objects, so that what is none is refused with its place.
     TRY([[maybe_unused]] const auto quotas, view.objects("quotas"));
     TRY([[maybe_unused]] const auto acls, view.objects("acls"));
@@ -212,6 +215,12 @@ Result<Inventory> parse_inventory(std::string_view text) {
     TRY(inventory.topics, read_topics(root["topics"]));
     TRY(inventory.brokers, read_settings(root["brokers"], "/brokers"));
     TRY(inventory.quotas, read_quotas(root["quotas"]));
+    if (view.has("groups")) {
+        TRY_VOID(view.object("groups"));
+        for (const auto& name : root["groups"].getMemberNames()) {
+            TRY(inventory.groups[name], read_settings(root["groups"][name], "/groups/" + name));
+        }
+    }
     if (view.has("logins")) {
         TRY(const auto logins, view.strings("logins"));
         inventory.logins.insert(logins.begin(), logins.end());

@@ -11,6 +11,7 @@
 #include "common/kafka/describe_configs.hpp"
 #include "common/kafka/replication_factors.hpp"
 #include "common/kafka/scram_users.hpp"
+#include "coordinator/inventory/group_settings.hpp"
 #include "coordinator/inventory/temporary_quota.hpp"
 
 namespace ballast::coordinator {
@@ -144,6 +145,7 @@ net::awaitable<Result<Inventory>> read_inventory(kafka::Exchange& exchange,
         inventory.brokers = settings_from(resource, kafka::ConfigSource::dynamic_broker_default);
     }
     CO_TRY_VOID(co_await add_access(exchange, inventory, limit));
+    CO_TRY_VOID(co_await add_groups(exchange, inventory, limit));
     co_return inventory;
 }
 

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "common/base/plural.hpp"
+#include "coordinator/model/node_symptoms.hpp"
 #include "coordinator/operations/handover.hpp"
 #include "coordinator/operations/replica_orders.hpp"
 #include "coordinator/plan/ensemble.hpp"
@@ -80,6 +81,21 @@ std::vector<std::size_t> next_to_return(const PartitionTable& table,
     return next;
 }
 
+// As their leader, such a broker would fail every read of records in tiered storage.
+const NodeView* loading_leader(const std::vector<std::size_t>& away, const ClusterView& view) {
+    const auto& table = view.kafka.partitions;
+    for (const auto& node : view.nodes) {
+        if (is_fresh(view, node.heard) &&
+            find_symptom(node, agent_api::kRemoteIndexLoading) != nullptr &&
+            std::ranges::any_of(away, [&](std::size_t place) {
+                return table.brokers()[table.replicas(place).front()] == node.id;
+            })) {
+            return &node;
+        }
+    }
+    return nullptr;
+}
+
 // The next ones once the metadata tell of the last ones.
 void elect(const std::vector<std::size_t>& away, Attention& attention, const Situation& now,
            Step& step) {
@@ -126,6 +142,12 @@ LeadersReturn return_leaders(std::vector<std::size_t> away, Attention& attention
     }
     if (blocker && now.now - attention.leaders_moved < kPatienceWithClients) {
         attention.leaders_excused = now.now;
+    }
+    if (const auto* const loading = loading_leader(away, now.view)) {
+        attention.leaders_excused = now.now;  // Its agent limits this wait.
+        blocker = Blocker{.code = agent_api::kRemoteIndexLoading,
+                          .message = loading->name + " is loading the index of tiered storage",
+                          .node = loading->name};
     }
     if (now.now - std::max(attention.leaders_moved, attention.leaders_excused) >= kPatience) {
         return LeadersReturn::given_up;

@@ -256,7 +256,7 @@ foreach(way born migrated)
   set_tests_properties(machines_quorum_test.${way} PROPERTIES LABELS "integration;slow" PROCESSORS 2
     TIMEOUT 1200 SKIP_RETURN_CODE 77 ENVIRONMENT "BALLAST_BIN=${BALLAST_BIN}")
 endforeach()
-foreach(test join_test lost_coordinator_test maintenance_test)
+foreach(test join_test lost_coordinator_test maintenance_test tiered_test)
   add_test(NAME ${test} COMMAND ${own_network} ${CMAKE_CURRENT_SOURCE_DIR}/${test})
   set_tests_properties(${test} PROPERTIES LABELS "integration;slow" PROCESSORS 2 TIMEOUT 1200
     SKIP_RETURN_CODE 77 ENVIRONMENT "BALLAST_BIN=${BALLAST_BIN}")

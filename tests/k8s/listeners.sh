@@ -15,7 +15,7 @@ with_listeners() {
   done
   helm_waits upgrade "${mounted[@]}" --set "kafka.replicas=$1,users[3].name=partner,users[3].listener=outside" \
     --set-json 'kafka.listeners[2]={"name": "outside", "port": 9097, "type": "clusterip", "tls": true,
-      "authentication": "scram-sha-512", "certificates": "/secrets/public-tls", "bootstrap": "any.kafka.test:8443",
+      "authentication": ["scram-sha-512", "plain"], "certificates": "/secrets/public-tls", "bootstrap": "any.kafka.test:8443",
       "brokers": ['"$(IFS=, && echo "${entries[*]}")"']}' \
     --set-json 'kafka.listeners[3]={"name": "partners", "port": 9098, "type": "internal", "tls": true,
       "authentication": "mtls", "certificates": "/secrets/public-tls"}' "${@:2}"
@@ -55,7 +55,8 @@ start_haproxy() {
   in_cluster haproxy -D -p "$work/proxy.pid" -f "$work/haproxy.cfg"
 }
 
-# kcat_as USER OPTION...: with nothing but the user's Secret. Later options replace earlier ones.
+# kcat_as USER OPTION...: with nothing but the user's Secret. Later options replace earlier ones. It logs in
+# with PLAIN, because Kafka 4 refuses the SCRAM of Debian's librdkafka.
 kcat_as() {
   local key folder=$work/user-$1
   if [ ! -d "$folder" ]; then
@@ -66,7 +67,7 @@ kcat_as() {
     printf '%s\n' "bootstrap.servers=$(cat "$folder/bootstrap.servers")" "ssl.ca.location=$folder/ca.crt" \
       "security.protocol=$(cat "$folder/security.protocol")" enable.idempotence=true >"$folder/config"
     if [ -s "$folder/password" ]; then
-      printf '%s\n' sasl.mechanism=SCRAM-SHA-512 "sasl.username=$1" "sasl.password=$(cat "$folder/password")"
+      printf '%s\n' sasl.mechanism=PLAIN "sasl.username=$1" "sasl.password=$(cat "$folder/password")"
     else
       printf '%s\n' "ssl.certificate.location=$folder/client.crt" "ssl.key.location=$folder/client.key"
     fi >>"$folder/config"

@@ -46,6 +46,7 @@ fetch_for() {
       fetch_kafka_with_tools "$KAFKA_WITHOUT_ZOOKEEPER"
       ;;
     mirror-maker) fetch_mirror_maker ;;
+    tiered-storage) fetch_jars "$BALLAST_CACHE/tiered-storage/libs" org.apache.kafka:kafka-storage:4.4.0:test-fixtures ;;
     connect)
       fetch_jars "$BALLAST_CACHE/connect/libs" org.apache.kafka:connect-{file,runtime}:4.1.0 \
         org.apache.logging.log4j:log4j-{slf4j-impl,core}:2.24.3

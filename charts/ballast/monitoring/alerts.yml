@@ -116,6 +116,13 @@ groups:
         annotations:
           summary: A broker has stopped compacting or replicating ({{ $labels.code }})
           description: Run `ballast health` to see the broker and Kafka's error.
+      - alert: KafkaTieredStorageFails
+        expr: ballast_cluster_findings{code=~"REMOTE_UPLOADS_BEHIND|REMOTE_READS_FAIL", severity!="info"} > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: A broker cannot keep up with tiered storage, or cannot read it ({{ $labels.code }})
+          description: Run `ballast health` to see the broker, and when its disk will be full.
       - alert: KafkaLimitNear
         expr: ballast_cluster_findings{code=~"CONNECTIONS_NEAR_LIMIT|OPEN_FILES_NEAR_LIMIT|TOO_MANY_MEMORY_MAPS|PRODUCER_IDS_GROWING|GC_PAUSES_LONG|CPU_THROTTLED|CPU_PRESSURE", severity!="info"} > 0
         for: 5m

@@ -58,7 +58,11 @@ metadata:
     {{- if or $own $values.nodePort }}
     ballast.dev/broker-values: "true"
     {{- end }}
-  {{- with mergeOverwrite (dict) ($is_broker | ternary $listener.annotations $listener.bootstrapAnnotations | default dict) ($own.annotations | default dict) }}
+    {{- $annotations := mergeOverwrite (dict) ($is_broker | ternary $listener.annotations $listener.bootstrapAnnotations | default dict) ($own.annotations | default dict) }}
+    {{- if eq "keep" (get $annotations "helm.sh/resource-policy") }}
+    ballast.dev/outlives-release: "true"
+    {{- end }}
+  {{- with $annotations }}
   annotations:
     {{- toYaml . | replace "{id}" $id | nindent 4 }}
   {{- end }}

@@ -66,5 +66,12 @@ metadata:
     {{- omit $live.metadata.annotations "ballast.dev/in-use" "helm.sh/resource-policy" "argocd.argoproj.io/sync-options" "kustomize.toolkit.fluxcd.io/prune" "ballast.dev/field-owners" | toYaml | nindent 4 }}
 spec:
   {{- pick $live.spec "type" "selector" "ports" "publishNotReadyAddresses" "loadBalancerSourceRanges" "loadBalancerClass" "externalTrafficPolicy" "loadBalancerIP" "allocateLoadBalancerNodePorts" | toYaml | nindent 2 }}
+{{- if eq "tlsroute" (dig "labels" "ballast.dev/listener-type" "" $live.metadata) }}
+{{- $version := $.Capabilities.APIVersions.Has "gateway.networking.k8s.io/v1/TLSRoute" | ternary "v1" "v1alpha2" }}
+{{- with lookup (print "gateway.networking.k8s.io/" $version) "TLSRoute" $.Release.Namespace $service }}
+---
+{{ set (pick . "apiVersion" "kind" "spec") "metadata" (pick .metadata "name" "namespace" "labels") | toYaml }}
+{{- end }}
+{{- end }}
 {{- end }}
 {{- end }}

@@ -8,6 +8,7 @@
 #include "coordinator/admin/declared/access_steps.hpp"
 #include "coordinator/admin/declared/declaration_review.hpp"
 #include "coordinator/admin/declared/declared_values.hpp"
+#include "coordinator/admin/declared/group_steps.hpp"
 #include "coordinator/admin/declared/overrides.hpp"
 #include "coordinator/admin/declared/revocations.hpp"
 #include "coordinator/admin/declared/topic_plan.hpp"
@@ -166,6 +167,7 @@ class DeclarationPass {
         std::erase_if(record_.objects.topics,
                       [&](const auto& topic) { return !kept.contains(topic.first); });
         plan_access_steps(steps_, declared, present_.inventory, is_new_file_);
+        plan_group_steps(steps_, declared, is_new_file_);
         if (record_.standing == Standing::resuming) {
             record_.standing = Standing::current;
         }

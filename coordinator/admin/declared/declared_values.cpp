@@ -46,6 +46,18 @@ std::string declared_value(const document::DeclaredTopic& topic, const std::stri
     return found == topic.config.end() ? document::kConfirmsDefault : found->second;
 }
 
+std::set<std::string> setting_marks(const std::string& path, const document::DeclaredTopic& entry) {
+    std::set<std::string> marks;
+    for (const auto& [key, value] : entry.confirm) {
+        const auto wanted = canonical_setting(declared_value(entry, key));
+        if (key != guard::kDeletion &&
+            canonical_setting(value.substr(0, value.rfind(document::kBeforeCode))) == wanted) {
+            marks.merge(names_of_mark(path, entry.confirm, key, wanted));
+        }
+    }
+    return marks;
+}
+
 }  // namespace
 
 std::string acl_path(const kafka::Acl& acl) {
@@ -152,6 +164,11 @@ document::TextMap declared_values(const document::Declarations& declared) {
             }
         }
     }
+    for (const auto& group : declared.groups) {
+        for (const auto& [key, value] : group.config) {
+            values[group_path(group.name) + "/" + key] = canonical_setting(value);
+        }
+    }
     const auto acls = declared_acls(declared);
     for (const auto& acl : acls.unwanted) {
         values[acl_path(acl)] = kAbsent;
@@ -171,18 +188,13 @@ document::TextMap declared_values(const document::Declarations& declared) {
 
 std::set<std::string> marks_of(const document::DeclaredTopic& topic) {
     const auto path = topic_path(topic.name);
-    if (topic.is_deleted) {
-        return names_of_mark(path, topic.confirm, guard::kDeletion, "");
-    }
-    std::set<std::string> marks;
-    for (const auto& [key, value] : topic.confirm) {
-        const auto wanted = canonical_setting(declared_value(topic, key));
-        if (key != guard::kDeletion &&
-            canonical_setting(value.substr(0, value.rfind(document::kBeforeCode))) == wanted) {
-            marks.merge(names_of_mark(path, topic.confirm, key, wanted));
-        }
-    }
-    return marks;
+    return topic.is_deleted ? names_of_mark(path, topic.confirm, guard::kDeletion, "")
+                            : setting_marks(path, topic);
+}
+
+std::set<std::string> marks_of(const document::DeclaredGroup& group) {
+    return setting_marks(group_path(group.name),
+                         {.config = group.config, .confirm = group.confirm});
 }
 
 std::set<std::string> marks_of(const document::DeclaredUser& user) {
@@ -199,6 +211,9 @@ std::set<std::string> marks_of(const document::Declarations& declared) {
     }
     for (const auto& user : declared.users) {
         marks.merge(marks_of(user));
+    }
+    for (const auto& group : declared.groups) {
+        marks.merge(marks_of(group));
     }
     marks.merge(access_marks(declared));
     return marks;

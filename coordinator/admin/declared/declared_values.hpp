@@ -19,6 +19,9 @@ inline constexpr const char* kAbsent = "(absent)";
 inline std::string topic_path(const std::string& topic) {
     return "topics/" + topic;
 }
+inline std::string group_path(const std::string& group) {
+    return "groups/" + group;
+}
 inline std::string user_path(const std::string& user) {
     return "users/" + user;
 }
@@ -53,6 +56,7 @@ inline constexpr std::size_t kCodeDigits = 10;  // of a code that a refusal prin
 
 // The names of the marks that confirm what their entry declares.
 std::set<std::string> marks_of(const document::DeclaredTopic& topic);
+std::set<std::string> marks_of(const document::DeclaredGroup& group);
 std::set<std::string> marks_of(const document::DeclaredUser& user);
 std::set<std::string> marks_of(const document::Declarations& declared);
 // The single codes in `confirmAccess`. Each of its values can join those of several principals.

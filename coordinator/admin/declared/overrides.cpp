@@ -75,6 +75,16 @@ void Overrides::note_change(const guard::TopicChange& change) {
     }
 }
 
+void Overrides::note_change(const guard::GroupChange& change) {
+    for (const auto& [key, from, to] : change.settings) {
+        const auto value = canonical_setting(to.value_or(kAbsent));
+        note_value(group_path(change.group) + "/" + key,
+                   {.value = value,
+                    .description = fmt::format("{} of group {} is {}", key, change.group,
+                                               to ? value : "the broker default")});
+    }
+}
+
 void Overrides::note_change(const guard::AclChange& change) {
     for (const auto& acl : change.added) {
         // Otherwise, the next pass would take it for the ACL of a line that was just removed.

@@ -18,6 +18,7 @@ class Overrides {
 
     // These change only memory, so a preview calls them too.
     void note_change(const guard::TopicChange& change);
+    void note_change(const guard::GroupChange& change);
     void note_change(const guard::AclChange& change);
     void note_change(const guard::QuotaChange& change);
     // `fingerprints` are those of the passwords that must not return.

@@ -14,11 +14,6 @@ using coordinator::InventoryTopic;
 using document::DeclaredTopic;
 using document::TextMap;
 
-bool has_setting(const TextMap& settings, const std::string& key, std::string_view value) {
-    const auto found = settings.find(key);
-    return found != settings.end() && canonical_setting(found->second) == canonical_setting(value);
-}
-
 InventoryTopic applied_topic(const AppliedRecord& record, const std::string& name) {
     const auto found = record.objects.topics.find(name);
     return found == record.objects.topics.end() ? InventoryTopic{} : found->second;
@@ -179,6 +174,11 @@ class TopicPlanner {
 
 }  // namespace
 
+bool has_setting(const TextMap& settings, const std::string& key, std::string_view value) {
+    const auto found = settings.find(key);
+    return found != settings.end() && canonical_setting(found->second) == canonical_setting(value);
+}
+
 void end_overrides_of_other_topic(AppliedRecord& record, const std::string& topic,
                                   const std::string& id) {
     const auto prefix = topic_path(topic) + "/";
@@ -190,11 +190,12 @@ void end_overrides_of_other_topic(AppliedRecord& record, const std::string& topi
     }
 }
 
-TopicAlterOptions declared_settings(const DeclaredTopic& declared, const TextMap& present,
+TopicAlterOptions declared_settings(const std::string& path, const TextMap& declared,
+                                    const TextMap& applied, const TextMap& present,
                                     const AppliedRecord& record) {
     TopicAlterOptions options;
-    for (const auto& [key, value] : declared.config) {
-        const auto other = record.overrides.find(topic_path(declared.name) + "/" + key);
+    for (const auto& [key, value] : declared) {
+        const auto other = record.overrides.find(fmt::format("{}/{}", path, key));
         const auto& wanted = other == record.overrides.end() ? value : other->second.value;
         if (wanted != kAbsent && !has_setting(present, key, wanted)) {
             options.config[key] = wanted;
@@ -202,13 +203,18 @@ TopicAlterOptions declared_settings(const DeclaredTopic& declared, const TextMap
             options.unset.push_back(key);
         }
     }
-    const auto applied = applied_topic(record, declared.name);
-    for (const auto& [key, value] : applied.config) {
-        if (!declared.config.contains(key) && has_setting(present, key, value)) {
+    for (const auto& [key, value] : applied) {
+        if (!declared.contains(key) && has_setting(present, key, value)) {
             options.unset.push_back(key);
         }
     }
     return options;
+}
+
+TopicAlterOptions declared_settings(const DeclaredTopic& declared, const TextMap& present,
+                                    const AppliedRecord& record) {
+    return declared_settings(topic_path(declared.name), declared.config,
+                             applied_topic(record, declared.name).config, present, record);
 }
 
 DeclaredTopicPlan plan_declared_topic(const DeclaredTopic& declared, const PresentTopic& present,

@@ -36,4 +36,10 @@ DeclaredTopicPlan plan_declared_topic(const document::DeclaredTopic& declared,
 std::string unfinished_reassignment(const std::string& topic, int replicas,
                                     const std::string& operation);
 
+// As for a topic above, for the settings of any object. `applied` is what the record has.
+TopicAlterOptions declared_settings(const std::string& path, const document::TextMap& declared,
+                                    const document::TextMap& applied,
+                                    const document::TextMap& present, const AppliedRecord& record);
+bool has_setting(const document::TextMap& settings, const std::string& key, std::string_view value);
+
 }  // namespace ballast

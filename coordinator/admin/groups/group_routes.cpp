@@ -13,6 +13,7 @@
 #include "common/base/text.hpp"
 #include "coordinator/admin/admin_route.hpp"
 #include "coordinator/admin/groups/end_offsets.hpp"
+#include "coordinator/admin/groups/group_alteration.hpp"
 #include "coordinator/admin/groups/group_changes.hpp"
 #include "coordinator/admin/groups/group_json.hpp"
 #include "coordinator/admin/groups/group_questions.hpp"
@@ -308,6 +309,7 @@ std::vector<AdminRoute> group_routes() {
          .type = ParameterType::text,
          .description = "The group ID again. Without it, the request is refused."}};
     std::vector<AdminRoute> rows{list, describe, plan, reset, check, removal};
+    std::ranges::move(group_settings_routes(), std::back_inserter(rows));
     for (auto& row : rows) {
         row.api.route.deadline = std::chrono::minutes{2};
     }

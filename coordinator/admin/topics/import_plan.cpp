@@ -7,6 +7,7 @@
 
 #include "common/base/plural.hpp"
 #include "common/document/secrets.hpp"
+#include "coordinator/admin/groups/group_alteration.hpp"
 #include "coordinator/admin/topics/refusals.hpp"
 #include "coordinator/guard/acl_words.hpp"
 #include "coordinator/guard/quota_words.hpp"
@@ -55,6 +56,17 @@ Result<ChangeSet> import_change_set(KafkaAdmin& kafka, const coordinator::Invent
              .to = operation == kafka::ConfigOperation::set ? std::optional(value) : std::nullopt});
         if (name == guard::kMinIsrKey) {
             TRY(set.brokers.front().lagging, lagging_with_default_minimum(kafka, present));
+        }
+    }
+    std::vector<std::string> groups;
+    for (const auto& entry : changes.groups) {
+        groups.push_back(entry.first);
+    }
+    if (!groups.empty()) {
+        TRY(auto settings, kafka.read_groups(groups));
+        for (const auto& [name, wanted] : changes.groups) {
+            TRY(set.groups.emplace_back(),
+                plan_group_change(name, settings[name], {{}, wanted.config, wanted.unset}));
         }
     }
     // ACLs without effect are imported too, since an export has to restore what the cluster had.
@@ -123,6 +135,14 @@ std::vector<std::string> describe_import(const coordinator::InventoryChanges& ch
                             : fmt::format("all brokers: {} = {}", change.name,
                                           document::shown_value(change.name, change.value)));
     }
+    for (const auto& [group, wanted] : changes.groups) {
+        for (const auto& [name, value] : wanted.config) {
+            lines.push_back(fmt::format("group {}: {} = {}", group, name, value));
+        }
+        for (const auto& name : wanted.unset) {
+            lines.push_back(fmt::format("group {}: remove {}", group, name));
+        }
+    }
     for (const auto& quota : changes.quotas) {
         lines.push_back("quota for " + describe_quota_change(quota));
     }
@@ -170,6 +190,15 @@ Json::Value import_json(const coordinator::InventoryChanges& changes,
     }
     for (const auto& quota : changes.quotas) {
         json["quotas"].append(quota_change_json(quota));
+    }
+    json["groups"] = Json::objectValue;
+    for (const auto& [group, wanted] : changes.groups) {
+        for (const auto& [name, value] : wanted.config) {
+            json["groups"][group][name] = value;
+        }
+        for (const auto& name : wanted.unset) {
+            json["groups"][group][name] = Json::Value();
+        }
     }
     json["create_acls"] = acls_json(changes.new_acls);
     json["remove_acls"] = acls_json(changes.old_acls);

@@ -51,6 +51,31 @@ std::vector<std::string> drop_internal_topics(Inventory& wanted, const Inventory
     return notes;
 }
 
+// Kafka 4.0 has these settings but cannot list them, and Kafka 3 has none.
+Result<void> match_groups(KafkaAdmin& kafka, Inventory& wanted, Inventory& present,
+                          std::vector<std::string>& skipped) {
+    std::vector<std::string> unlisted;
+    for (const auto& entry : wanted.groups) {
+        if (!present.groups.contains(entry.first)) {
+            unlisted.push_back(entry.first);
+        }
+    }
+    if (unlisted.empty()) {
+        return {};
+    }
+    auto read = kafka.read_groups(unlisted);
+    if (!read && read.error().kind == ErrorKind::refused) {
+        wanted.groups = present.groups;
+        skipped.push_back("the settings of groups are not imported: " + read.error().message);
+        return {};
+    }
+    TRY(const auto groups, std::move(read));
+    for (const auto& [name, settings] : groups) {
+        present.groups[name] = coordinator::own_settings(settings);
+    }
+    return {};
+}
+
 Result<AdminAnswer> import_or_plan(const AdminCluster& cluster, const AdminRequest& request,
                                    bool applies) {
     const JsonView body(request.body);
@@ -58,16 +83,17 @@ Result<AdminAnswer> import_or_plan(const AdminCluster& cluster, const AdminReque
     TRY_VOID(body.object("inventory"));
     TRY(auto wanted, coordinator::parse_inventory(to_json(request.body["inventory"])));
     TRY(const bool prune, body.boolean_or("prune", false));
-    TRY(const auto present, read_cluster_inventory(cluster));
+    TRY(auto present, read_cluster_inventory(cluster));
     TRY(const auto elr, ask_any_broker<coordinator::ElrState>(
                             broker_agents(cluster), coordinator::read_elr_state, kEachAnswer));
     auto skipped = drop_internal_topics(wanted, present);
+    ClusterKafka kafka(cluster);
+    TRY_VOID(match_groups(kafka, wanted, present, skipped));
     auto changes = coordinator::compare(present, wanted, prune, elr);
     std::ranges::move(skipped, std::back_inserter(changes.left));
     TRY_VOID(check_import_limits(changes));
     const auto next = keep_import_page(changes, coordinator::text_of(request.http, "after"),
                                        kImportedTopicsPerRequest);
-    ClusterKafka kafka(cluster);
     TRY(const auto set, import_change_set(kafka, present, changes));
     const auto& plans = set.topics;
     const bool does = applies && !changes.is_empty();
@@ -95,9 +121,9 @@ Result<AdminAnswer> import_or_plan(const AdminCluster& cluster, const AdminReque
     if (does) {
         answer.event = fmt::format(
             "imported metadata: {} topic(s) created, {} altered, {} broker setting(s) and {} "
-            "quota(s) changed, {} ACL(s) created, {} removed",
+            "quota(s) changed, {} group(s) altered, {} ACL(s) created, {} removed",
             changes.new_topics.size(), plans.size(), changes.brokers.size(), changes.quotas.size(),
-            changes.new_acls.size(), changes.old_acls.size());
+            changes.groups.size(), changes.new_acls.size(), changes.old_acls.size());
     }
     return answer;
 }

@@ -1,5 +1,7 @@
 #include "coordinator/admin/topics/partition_logs.hpp"
 
+#include "common/base/json.hpp"
+#include "common/http/target.hpp"
 #include "common/kafka/describe_log_dirs.hpp"
 #include "coordinator/admin/groups/group_questions.hpp"
 
@@ -115,6 +117,31 @@ void add_log_sizes(AskedBrokers& brokers, const std::string& topic, PartitionLog
             add_directory_sizes(directory, logs);
         }
     }
+}
+
+std::optional<std::int64_t> read_remote_bytes(AskedBrokers& brokers, const std::string& topic,
+                                              const PartitionLogs& logs) {
+    if (std::ranges::any_of(logs, [](const auto& log) { return !log.second.problem.empty(); })) {
+        return std::nullopt;
+    }
+    const auto target = http::make_target(
+        "/v1/jmx",
+        {{"pattern",
+          "kafka.server:type=BrokerTopicMetrics,name=RemoteLogSizeBytes,topic=" + topic}});
+    const auto ask = [&](AskedBroker& broker, kafka::CallLimit limit) {
+        return broker.agent.api->ask({.target = target}, limit.time);
+    };
+    std::int64_t total = 0;
+    for (const auto& answer :
+         brokers.ask_each<std::string>(LogLeaders(brokers, topic, logs).brokers, ask)) {
+        const auto page = parse_json(answer.value_or("")).value_or(Json::Value());
+        const auto& bytes = page["beans"][0]["attributes"][0]["value"];
+        if (!bytes.isInt64()) {
+            return std::nullopt;
+        }
+        total += bytes.asInt64();
+    }
+    return total;
 }
 
 Result<kafka::FetchResponse> fetch_from(AskedBrokers& brokers, std::int32_t leader,

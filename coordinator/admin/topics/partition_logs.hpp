@@ -26,6 +26,10 @@ Result<void> select_partition(kafka::Topic& topic, std::int64_t partition);
 PartitionLogs read_partition_logs(AskedBrokers& brokers, const kafka::Topic& topic,
                                   std::int64_t timestamp = -1);
 void add_log_sizes(AskedBrokers& brokers, const std::string& topic, PartitionLogs& logs);
+// What the topic has in tiered storage. Only a gauge of each leader tells, from about 30 seconds
+// after its election on. Without that of every leader, it is not known.
+std::optional<std::int64_t> read_remote_bytes(AskedBrokers& brokers, const std::string& topic,
+                                              const PartitionLogs& logs);
 
 Result<kafka::FetchResponse> fetch_from(AskedBrokers& brokers, std::int32_t leader,
                                         const std::string& topic, std::int32_t partition,

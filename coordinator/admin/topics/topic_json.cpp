@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/base/json.hpp"
+#include "common/base/setting_value.hpp"
 #include "common/document/secrets.hpp"
 
 namespace ballast {
@@ -41,6 +42,8 @@ const char* config_source_name(kafka::ConfigSource source) {
     switch (source) {
         case kafka::ConfigSource::topic:
             return "topic";
+        case kafka::ConfigSource::group:
+            return "group";
         case kafka::ConfigSource::dynamic_broker:
             return "broker";
         case kafka::ConfigSource::dynamic_broker_default:
@@ -53,6 +56,19 @@ const char* config_source_name(kafka::ConfigSource source) {
 }
 
 }  // namespace
+
+Result<std::map<std::string, std::string>> requested_config(const Json::Value& body) {
+    std::map<std::string, std::string> config;
+    if (!JsonView(body).has("config")) {
+        return config;
+    }
+    TRY(const auto settings, JsonView(body).object("config"));
+    for (const auto& name : body["config"].getMemberNames()) {
+        TRY(const auto value, settings.string(name.c_str()));
+        config[name] = in_kafka_units(name, value);
+    }
+    return config;
+}
 
 Json::Value config_entry_json(const kafka::ConfigEntry& entry) {
     Json::Value out;

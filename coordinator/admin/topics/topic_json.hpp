@@ -29,4 +29,7 @@ Json::Value topic_json(const TopicDescription& description, const PartitionFilte
 Json::Value config_entry_json(const kafka::ConfigEntry& entry);
 Json::Value topic_change_json(const std::string& topic, const TopicChange& change, bool done);
 
+// The member `config` of a request, in Kafka's units. Errors: invalid.
+Result<std::map<std::string, std::string>> requested_config(const Json::Value& body);
+
 }  // namespace ballast

@@ -9,7 +9,6 @@
 #include "common/base/json.hpp"
 #include "common/base/kafka_names.hpp"
 #include "common/base/plural.hpp"
-#include "common/base/setting_value.hpp"
 #include "common/base/text.hpp"
 #include "common/document/config_values.hpp"
 #include "coordinator/admin/admin_route.hpp"
@@ -49,19 +48,6 @@ Result<std::optional<int>> optional_count(const JsonView& body, const char* key,
         return fail(ErrorKind::invalid, fmt::format("/{}: must be from 1 to {}", key, most));
     }
     return std::optional(static_cast<int>(count));
-}
-
-Result<std::map<std::string, std::string>> requested_config(const Json::Value& body) {
-    std::map<std::string, std::string> config;
-    if (!JsonView(body).has("config")) {
-        return config;
-    }
-    TRY(const auto settings, JsonView(body).object("config"));
-    for (const auto& name : body["config"].getMemberNames()) {
-        TRY(const auto value, settings.string(name.c_str()));
-        config[name] = in_kafka_units(name, value);
-    }
-    return config;
 }
 
 // After scaling, Kafka applies its old default until its nodes restart, so the default of the
@@ -152,6 +138,11 @@ Result<AdminAnswer> get_topic(const AdminCluster& cluster, const AdminRequest& r
     auto logs = read_partition_logs(client.brokers(), topic.topic);
     add_log_sizes(client.brokers(), name, logs);
     AdminAnswer answer{.body = topic_json(topic, filter, targets, logs)};
+    const auto tiered = topic.in_force.find("remote.storage.enable");
+    const bool is_tiered = tiered != topic.in_force.end() && to_lower(tiered->second) == "true";
+    const auto remote = is_tiered ? read_remote_bytes(client.brokers(), name, logs) : std::nullopt;
+    answer.body["is_tiered"] = is_tiered;
+    answer.body["remote_bytes"] = remote ? Json::Value(*remote) : Json::Value();
     answer.body["warnings"] = std::move(warnings);
     return answer;
 }

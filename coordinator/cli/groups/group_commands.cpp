@@ -16,6 +16,8 @@
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/cli/output/table.hpp"
+#include "coordinator/cli/topics/alteration.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
 
 namespace ballast::cli {
@@ -183,6 +185,39 @@ int run_group_delete(const Reader& read, const ClusterChoice& choice, Terminal& 
     return kExitDone;
 }
 
+int run_group_settings(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto answer =
+        call_admin(choice, {.path = "/v1/group/settings", .query = {{"group", read.argument()}}});
+    if (!answer) {
+        return report_error(terminal, answer.error());
+    }
+    const auto& settings = (*answer)["settings"];
+    if (is_structured(read.output())) {
+        auto members = pick_members(*answer, {"group"});
+        members.emplace_back("settings", pick_from_each(settings, {"name", "value", "source"}));
+        terminal.write(structured_text(std::move(members), read.output()));
+        return kExitDone;
+    }
+    Table table({{.title = "NAME"}, {.title = "VALUE"}, {.title = "SOURCE"}});
+    for (const auto& setting : settings) {
+        table.add({{printable(setting["name"].asString())},
+                   {printable(setting["value"].asString())},
+                   {setting["source"].asString()}});
+    }
+    terminal.write(table.render(terminal));
+    return kExitDone;
+}
+
+int run_group_alter(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    AdminCall call{.method = "POST", .path = "/v1/plan/group/alter"};
+    call.body["group"] = read.argument();
+    for (const auto& [key, setting] : read.key_values("config")) {
+        call.body["config"][key] = setting;
+    }
+    call.body["unset"] = text_array(read.texts("unset"));
+    return run_alteration(read, choice, terminal, "group", std::move(call));
+}
+
 constexpr std::int64_t kMaxOffset = std::numeric_limits<std::int64_t>::max();
 constexpr std::string_view kNotAllKnown =
     "a broker did not respond or a group coordinator has failed, so the output is incomplete";
@@ -321,10 +356,52 @@ CommandSpec group_delete_spec() {
                            {4, "the group has active members, or the change was not confirmed"}}};
 }
 
+CommandSpec group_settings_spec() {
+    return {.path = "group settings",
+            .run = run_group_settings,
+            .summary = "Show the settings of a group",
+            .text = "The list has every group setting that the brokers know. It needs Kafka 4.",
+            .arguments = {{.value = value(ValueKind::group, "GROUP"), .help = "Name of the group"}},
+            .options = {output({"table", "json", "yaml"})},
+            .examples = {{"ballast group settings workers", "Show the effective settings"}},
+            .exit_codes = {{0, "the result was printed"},
+                           {3, "no broker responded"},
+                           {4, "this Kafka has no group settings"}}};
+}
+
+CommandSpec group_alter_spec() {
+    return {
+        .path = "group alter",
+        .run = run_group_alter,
+        .summary = "Change the settings of a group",
+        .text =
+            "The command shows the changes and applies them. It asks for confirmation if the "
+            "group may then skip records. The group need not exist yet.",
+        .arguments = {{.value = value(ValueKind::group, "GROUP"), .help = "Name of the group"}},
+        .options = {{.name = "config",
+                     .value = value(ValueKind::key_value, "KEY=VALUE"),
+                     .help = "Group setting, which may have a unit such as 45s; can be repeated",
+                     .repeatable = true},
+                    {.name = "unset",
+                     .value = value(ValueKind::text, "KEY"),
+                     .help = "Remove a setting so that the broker default applies; can be repeated",
+                     .repeatable = true},
+                    dry_run(),
+                    output({"text", "json", "yaml"})},
+        .confirms = "Do not ask for confirmation, even if records may be skipped",
+        .examples = {{"ballast group alter workers --config share.auto.offset.reset=earliest",
+                      "Let a new share group read the existing records"}},
+        .exit_codes = {{0, "the group was altered or needed no change, or the dry run succeeded"},
+                       {2, "the command line is wrong, or the brokers do not know a key"},
+                       {3, "no broker responded"},
+                       {4, "the change was not confirmed, or Kafka rejected it"}}};
+}
+
 }  // namespace
 
 std::vector<CommandSpec> group_rows() {
-    return {group_list_spec(), group_describe_spec(), group_reset_spec(), group_delete_spec()};
+    return {group_list_spec(),  group_describe_spec(), group_settings_spec(),
+            group_alter_spec(), group_reset_spec(),    group_delete_spec()};
 }
 
 }  // namespace ballast::cli

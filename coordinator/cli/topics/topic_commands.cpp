@@ -12,6 +12,7 @@
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/cli/topics/alteration.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
 #include "coordinator/cli/topics/producers_command.hpp"
 #include "coordinator/cli/topics/topic_output.hpp"
@@ -156,40 +157,7 @@ int run_topic_alter(const Reader& read, const ClusterChoice& choice, Terminal& t
                    .path = fmt::format("/v1/plan/topics/{}/alter", name),
                    .body = topic_request(read)};
     call.body["unset"] = text_array(read.texts("unset"));
-    auto change = call_admin(choice, call);
-    if (!change) {
-        return report_error(terminal, change.error());
-    }
-    const bool for_people = read.output() == OutputFormat::text;
-    if (for_people) {
-        terminal.write(render_change(*change, read.output()));
-    }
-    print_each_warning(terminal, (*change)["warnings"]);
-    for (const auto& loss : (*change)["losses"]) {
-        print_warning(terminal, "this may lose records: " + loss.asString());
-    }
-    if (!read.flag("dry-run") && !(*change)["summary"].empty()) {
-        const auto harm = harm_to_confirm(*change);
-        if (!harm.empty() && !read.flag("yes") && !terminal.confirm(harm, name)) {
-            return report_error(terminal,
-                                {ErrorKind::refused, "not confirmed: nothing was altered", {}},
-                                "type the topic's name at the prompt, or pass --yes");
-        }
-        call.path = fmt::format("/v1/topics/{}/alter", name);
-        const auto plan = *change;
-        accept_losses(call.body, plan, read.flag("yes"));
-        change = call_admin(choice, call);
-        if (!change) {
-            return report_error(terminal, change.error());
-        }
-        print_new_warnings(terminal, plan, *change);
-    }
-    terminal.write(for_people ? fmt::format("topic {} {}\n", name,
-                                            (*change)["summary"].empty()    ? "is unchanged"
-                                            : (*change)["altered"].asBool() ? "altered"
-                                                                            : "would be altered")
-                              : render_change(*change, read.output()));
-    return kExitDone;
+    return run_alteration(read, choice, terminal, "topic", std::move(call));
 }
 
 // Nobody is asked to confirm a deletion that would be refused.

@@ -102,6 +102,9 @@ std::string render_topic(const Json::Value& topic, OutputFormat format, const Te
             "partitions",
             pick_from_each(topic["partitions"], {"id", "leader", "replicas", "isr", "min_isr",
                                                  "log_start_offset", "log_end_offset", "bytes"}));
+        if (topic["is_tiered"].asBool()) {
+            answer.emplace_back("remote_bytes", to_answer(topic["remote_bytes"]));
+        }
         answer.emplace_back("config", topic["config_error"].asString().empty()
                                           ? to_answer(topic["config"])
                                           : Answer(nullptr));
@@ -122,6 +125,12 @@ std::string render_topic(const Json::Value& topic, OutputFormat format, const Te
         out += fmt::format("  {}={}\n", printable(key), printable(topic["config"][key].asString()));
     }
     out += inherited_settings(topic["settings"], format == OutputFormat::wide);
+    const bool is_tiered = topic["is_tiered"].asBool();
+    if (const auto& bytes = topic["remote_bytes"]; is_tiered) {
+        out += fmt::format("in tiered storage: {}\n", bytes.isNull()
+                                                          ? "not reported by all leaders yet"
+                                                          : rounded_size(bytes.asInt64()));
+    }
     if (topic["partitions"].empty()) {
         return out + "no partition matches the filter\n";
     }
@@ -132,7 +141,7 @@ std::string render_topic(const Json::Value& topic, OutputFormat format, const Te
                  {.title = "MIN-ISR", .right = true},
                  {.title = "START", .right = true},
                  {.title = "END", .right = true},
-                 {.title = "SIZE", .right = true},
+                 {.title = is_tiered ? "LOCAL-SIZE" : "SIZE", .right = true},
                  {.title = "NOTE"}});
     for (const auto& partition : topic["partitions"]) {
         table.add(partition_row(partition));
@@ -142,7 +151,9 @@ std::string render_topic(const Json::Value& topic, OutputFormat format, const Te
 
 std::string render_change(const Json::Value& change, OutputFormat format) {
     if (format != OutputFormat::text) {
-        auto answer = pick_members(change, {"topic", "altered", "partitions"});
+        auto answer = change.isMember("group")
+                          ? pick_members(change, {"group", "altered"})
+                          : pick_members(change, {"topic", "altered", "partitions"});
         answer.emplace_back("config", pick_from_each(change["config"], {"name", "from", "to"}));
         return structured_text(std::move(answer), format);
     }

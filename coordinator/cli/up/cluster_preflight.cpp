@@ -118,7 +118,7 @@ std::vector<Finding> ClusterStart::preflight() {
             add({{true, "Java: " + java.error().message}});
             return std::filesystem::path();
         }
-        add(judge_java(*java));
+        add(judge_java(*java, wanted_.kafka.version));
         return java->home;
     };
     input.kafka_java = find(wanted_.kafka.jvm.home);

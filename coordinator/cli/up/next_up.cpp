@@ -34,7 +34,7 @@ std::vector<std::string> look_at_machine(const ClusterFolder& folder, const Clus
             missing.push_back(java.error().message);
             continue;
         }
-        for (const auto& finding : judge_java(*java)) {
+        for (const auto& finding : judge_java(*java, document->kafka.version)) {
             if (finding.fatal) {
                 missing.push_back(finding.message);
             }

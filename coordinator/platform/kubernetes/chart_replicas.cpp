@@ -4,6 +4,7 @@
 
 #include "common/base/text.hpp"
 #include "common/cluster/role_keys.hpp"
+#include "common/document/listeners.hpp"
 #include "common/document/members.hpp"
 #include "common/document/migration.hpp"
 #include "common/document/pools.hpp"
@@ -213,6 +214,16 @@ net::awaitable<void> ChartReplicas::fill_joined_brokers(PodKeeper& keeper,
     if (begun || begun.error().code == "NOTHING_TO_DO") {
         (void)co_await keeper.change_mark(to_data(NewBrokers{}));  // the next look retries
     }
+}
+
+std::optional<document::Document> with_new_addresses(const document::Document& present,
+                                                     const document::Document& chart,
+                                                     const Operation* active) {
+    auto next = with_addresses_of_other_brokers(chart, present);
+    return !address_changes(present.kafka, next.kafka).empty() &&
+                   (active == nullptr || active->work.kind == OperationKind::apply)
+               ? std::optional(std::move(next))
+               : std::nullopt;
 }
 
 }  // namespace ballast::coordinator

@@ -51,4 +51,10 @@ class ChartReplicas {
                                                      const Platform::Coordinator& coordinator);
 };
 
+// New brokers need their addresses before they start, and storing those restarts no node. It is
+// empty if there are none to store, or if `active` is a scaling, which may have to be cancelled.
+std::optional<document::Document> with_new_addresses(const document::Document& present,
+                                                     const document::Document& chart,
+                                                     const Operation* active);
+
 }  // namespace ballast::coordinator

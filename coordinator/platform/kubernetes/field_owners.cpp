@@ -25,9 +25,9 @@ bool is_same_manager(const Json::Value& one, const Json::Value& other) {
            one["subresource"] == other["subresource"];
 }
 
-// Helm 3 updates objects instead of applying them, and Helm 4 can take over its fields later.
+// Other tools may own single annotations, but only the chart's manager has this label.
 bool is_charts_manager(const Json::Value& entry) {
-    return entry["operation"] == "Apply" || entry["manager"] == "helm";
+    return entry["fieldsV1"]["f:metadata"]["f:labels"].isMember(std::string("f:") + kInstanceLabel);
 }
 
 net::awaitable<Result<Json::Value>> write_for_chart(KubernetesApi api, KubernetesCall call) {
@@ -46,7 +46,7 @@ void record_field_owners(const Json::Value& object, Json::Value& copy) {
     }
     Json::Value owners(Json::arrayValue);
     for (auto entry : object["metadata"]["managedFields"]) {
-        if (is_charts_manager(entry)) {
+        if (is_charts_manager(entry) && entry["manager"] != kTemporaryManager) {
             entry.removeMember("time");
             owners.append(std::move(entry));
         }

@@ -45,7 +45,6 @@ net::awaitable<Result<void>> keep_route(KubernetesApi api, Json::Value service, 
     if (route.isNull()) {
         co_return Result<void>{};
     }
-    CO_TRY_VOID(co_await give_fields_back(api, resource_of_route(route), route));
     auto patch = keep_patch(route, keeps);
     patch["metadata"]["ownerReferences"][0] = reference_to(service);
     co_return co_await api.patch(resource_of_route(route), name_of(service), std::move(patch));
@@ -201,7 +200,8 @@ net::awaitable<Result<std::vector<std::string>>> remove_leftovers(KubernetesApi 
     for (const auto& resource : {kStatefulSets, kServices}) {
         CO_TRY(const auto objects, co_await api.list_of(resource, cluster));
         for (const auto& object : objects) {
-            if (object["metadata"]["annotations"].isMember("meta.helm.sh/release-name")) {
+            if (object["metadata"]["annotations"].isMember("meta.helm.sh/release-name") &&
+                !object["metadata"]["labels"].isMember("ballast.dev/outlives-release")) {
                 CO_TRY_VOID(co_await api.remove(resource, object));
                 deleted.push_back(fmt::format("{}/{}", resource.name, name_of(object)));
             }

@@ -30,7 +30,8 @@ boost::asio::awaitable<Result<std::vector<std::string>>> keep_needed_objects(
 
 // For the hook that runs after `helm uninstall`, which deletes only what its last revision has.
 // Deletes the other StatefulSets and Services that Helm has created, and returns them. Their volume
-// claims stay. Errors: also refused, while the cluster is installed.
+// claims stay, and so do Services that the values tell Helm to keep. Errors: also refused, while
+// the cluster is installed.
 boost::asio::awaitable<Result<std::vector<std::string>>> remove_leftovers(KubernetesApi api,
                                                                           std::string cluster);
 

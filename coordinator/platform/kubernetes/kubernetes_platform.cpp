@@ -455,22 +455,22 @@ class KubernetesPlatform final : public Platform {
             }
             co_return notice ? Notices{*std::move(notice)} : Notices{};
         }
-        // New brokers need their addresses before they start. Storing those restarts no node.
-        if (const auto addressed =
-                with_addresses_of_other_brokers(wanted.document, present.document);
-            !address_changes(present.document.kafka, addressed.kafka).empty()) {
+        if (auto next =
+                with_new_addresses(present.document, wanted.document, coordinator.active())) {
             auto notice =
-                co_await wish_.look(present.document, addressed, chart_->version(), coordinator);
+                co_await wish_.look(present.document, *next, chart_->version(), coordinator);
             co_return notice ? Notices{*std::move(notice)} : Notices{};
         }
         auto notices = co_await replicas_.look(*keeper_, present.document, wanted.document,
                                                chart_->version(), coordinator);
         // A configuration is applied only after the scaling that came with it. An unfinished split
         // cannot be taken back, and may need the new configuration.
+        const auto wished = as_wished(wanted.document);
         if (is_splitting(present.document) ||
-            std::ranges::count(notices, "DOCUMENT_NOT_APPLIED", &Notice::code) == 0) {
-            if (auto notice = co_await wish_.look(present_document(), as_wished(wanted.document),
-                                                  chart_->version(), coordinator)) {
+            (std::ranges::count(notices, "DOCUMENT_NOT_APPLIED", &Notice::code) == 0 &&
+             (!replicas_.is_pending() || document::check(wished).empty()))) {
+            if (auto notice = co_await wish_.look(present_document(), wished, chart_->version(),
+                                                  coordinator)) {
                 notices.push_back(*std::move(notice));
             }
         }

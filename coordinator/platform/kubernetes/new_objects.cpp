@@ -174,6 +174,7 @@ class NewObjects {
             CO_TRY(const auto route, co_await find_route(api_, name_of(object)));
             copy["route"] = stored_copy(key)["route"];
             if (!route.isNull()) {
+                CO_TRY_VOID(co_await give_fields_back(api_, resource_of_route(route), route));
                 copy["route"] = copy_of(route);
                 copy["route"]["apiVersion"] = route["apiVersion"];
                 copy["route"]["kind"] = route["kind"];

@@ -36,7 +36,10 @@ net::awaitable<Result<void>> ReleaseKeeper::keep_objects(
         document.declared.users = wanted->document.declared.users;
     }
     notices_ =
-        co_await user_secrets_.publish(std::move(document), chart.deliveries(), coordinator.disk);
+        co_await user_secrets_.publish({.present = {std::move(document), present.nodes},
+                                        .chart = wanted ? wanted->document : present.document,
+                                        .deliveries = chart.deliveries()},
+                                       coordinator.disk);
     // `helm --wait` fails if an object of the release disappears before it sees this pod Ready.
     constexpr std::chrono::seconds kHelmHasFinished{30};
     if (!status_.is_ready()) {

@@ -23,13 +23,44 @@ constexpr std::chrono::minutes kCheckAgain{5};
 constexpr std::chrono::seconds kCheckDeliveriesAgain{30};
 
 // For an application inside this Kubernetes cluster, unless the listener has an address of its own.
-std::string bootstrap_for(const document::Listener& listener, const std::string& cluster,
+// A certificate of another CA is known to name only the brokers.
+std::string bootstrap_for(const document::Listener& listener, const ClusterFiles& present,
                           const std::string& name_space) {
-    const auto own = bootstrap_endpoint(listener);
-    return own ? with_port(own->host, own->port)
-               : fmt::format("{}-kafka-{}.{}.svc:{}", cluster,
-                             listener.type == "internal" ? "bootstrap" : listener.name, name_space,
-                             listener.port);
+    if (const auto own = bootstrap_endpoint(listener)) {
+        return with_port(own->host, own->port);
+    }
+    std::vector<std::string> brokers;
+    if (listener.tls && !presented_certificates(listener, present.document.security).empty()) {
+        for (const auto& node : present.nodes.nodes) {
+            if (const auto told = advertised_endpoint(listener, node.address, node.id);
+                told && node.role == Role::kafka) {
+                brokers.push_back(with_port(told->host, told->port));
+            }
+        }
+    }
+    return !brokers.empty() ? join(brokers, ",")
+                            : fmt::format("{}-kafka-{}.{}.svc:{}", present.document.name,
+                                          listener.type == "internal" ? "bootstrap" : listener.name,
+                                          name_space, listener.port);
+}
+
+// Where the listener's certificate will come from, if the chart changes that.
+std::optional<std::string> next_certificates(const document::Listener& listener,
+                                             const document::Document& present,
+                                             const document::Document& chart) {
+    const auto& all = chart.kafka.listeners;
+    const auto same = std::ranges::find(all, listener.name, &document::Listener::name);
+    const auto& next = same == all.end() ? chart.security.certificates
+                                         : presented_certificates(*same, chart.security);
+    return next == presented_certificates(listener, present.security) ? std::nullopt
+                                                                      : std::optional(next);
+}
+
+Notice not_written(const Error& error) {
+    return {.code = "USER_SECRET_NOT_WRITTEN",
+            .message = error.message,
+            .next_step = "resolve this; the coordinator keeps trying",
+            .outlook = Notice::Outlook::retried};
 }
 
 struct Publication {
@@ -44,9 +75,25 @@ std::string read_ca(const ClusterFolder& folder, const std::string& given) {
         .value_or("");
 }
 
+// While the certificate changes, clients get both CAs. This pod has the mounts of the new values,
+// so the present CA may be only in the Secret, as `published`. No CA stands for the default ones.
+std::string ca_for(const document::Listener& listener, const ClusterFolder& folder,
+                   const UserSecrets::Inputs& inputs, const std::string& published) {
+    const auto& present = inputs.present.document;
+    auto ca = read_ca(folder, presented_certificates(listener, present.security));
+    if (const auto next = next_certificates(listener, present, inputs.chart)) {
+        ca = ca.empty() ? published : ca;
+        if (const auto more = read_ca(folder, *next); !ca.empty() && !ca.contains(more)) {
+            ca += (ca.ends_with('\n') ? "" : "\n") + more;
+        }
+    }
+    return ca;
+}
+
 // A user whose credentials are not complete yet is left out.
-Publication read_publication(const ClusterFolder& folder, const document::Document& present,
-                             const std::string& name_space) {
+Publication read_publication(const ClusterFolder& folder, const UserSecrets::Inputs& inputs,
+                             const std::string& name_space, UserSecrets::Files published_cas) {
+    const auto& present = inputs.present.document;
     Publication out{.ca_certificate = read_ca(folder, present.security.certificates),
                     .secrets = {}};
     for (const auto& user : present.declared.users) {
@@ -61,13 +108,12 @@ Publication read_publication(const ClusterFolder& folder, const document::Docume
         if (user.is_deleted && credentials->empty()) {
             out.secrets[name] = {};
         } else if (listener && !user.is_deleted) {
-            auto files =
-                client_files({.user = user.name,
-                              .listener = *listener,
-                              .bootstrap = bootstrap_for(*listener, present.name, name_space),
-                              .credentials = *credentials,
-                              .ca_certificate = read_ca(
-                                  folder, presented_certificates(*listener, present.security))});
+            auto files = client_files(
+                {.user = user.name,
+                 .listener = *listener,
+                 .bootstrap = bootstrap_for(*listener, inputs.present, name_space),
+                 .credentials = *credentials,
+                 .ca_certificate = ca_for(*listener, folder, inputs, published_cas[name])});
             if (!files.empty()) {
                 out.secrets[name] = std::move(files);
             }
@@ -99,15 +145,27 @@ std::vector<SecretDelivery> parse_deliveries(std::string_view text) {
     return deliveries;
 }
 
-net::awaitable<std::vector<Notice>> UserSecrets::publish(document::Document present,
-                                                         std::vector<SecretDelivery> deliveries,
-                                                         net::thread_pool& disk) {
+net::awaitable<std::vector<Notice>> UserSecrets::publish(Inputs inputs, net::thread_pool& disk) {
+    const auto& present = inputs.present.document;
+    for (const auto& user : present.declared.users) {
+        const auto name = user_secret_name(present.name, user.name);
+        const auto listener = listener_of_user(present, user);
+        if (user.authentication == document::kExternalUser || published_cas_.contains(name) ||
+            !listener || !next_certificates(*listener, present, inputs.chart)) {
+            continue;
+        }
+        const auto secret = co_await api_.find(kSecrets, name);
+        if (!secret) {
+            co_return std::vector{not_written(secret.error())};
+        }
+        published_cas_[name] = from_base64((*secret)["data"]["ca.crt"].asString()).value_or("");
+    }
     if (const auto now = SystemClock().steady(); now - checked_ > kCheckAgain) {
         checked_ = now;
         written_.clear();
     }
     const auto wanted = co_await run_blocking(
-        disk, [&] { return read_publication(folder_, present, api_.name_space()); });
+        disk, [&] { return read_publication(folder_, inputs, api_.name_space(), published_cas_); });
     const auto& cluster = present.name;
     Files public_files;
     if (!wanted.ca_certificate.empty()) {
@@ -118,12 +176,9 @@ net::awaitable<std::vector<Notice>> UserSecrets::publish(document::Document pres
         auto done = co_await write(kSecrets, cluster, name, files);
         first_failure = first_failure ? std::move(done) : std::move(first_failure);
     }
-    auto notices = co_await deliver_all(cluster, deliveries, wanted.secrets);
+    auto notices = co_await deliver_all(cluster, inputs.deliveries, wanted.secrets);
     if (!first_failure) {
-        notices.push_back({.code = "USER_SECRET_NOT_WRITTEN",
-                           .message = first_failure.error().message,
-                           .next_step = "resolve this; the coordinator keeps trying",
-                           .outlook = Notice::Outlook::retried});
+        notices.push_back(not_written(first_failure.error()));
     }
     co_return notices;
 }

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "common/base/clock.hpp"
+#include "coordinator/platform/kubernetes/cluster_files.hpp"
 #include "coordinator/platform/kubernetes/kubernetes_api.hpp"
 #include "coordinator/platform/platform.hpp"
 #include "coordinator/state/cluster_folder.hpp"
@@ -38,10 +39,14 @@ class UserSecrets {
     UserSecrets(KubernetesApi api, ClusterFolder folder)
         : api_(std::move(api)), folder_(std::move(folder)) {}
 
-    // Writes what has changed, and checks everything again every five minutes. `present` is the
-    // cluster configuration, with the declarations. Returns what could not be written.
-    boost::asio::awaitable<std::vector<Notice>> publish(document::Document present,
-                                                        std::vector<SecretDelivery> deliveries,
+    struct Inputs {
+        ClusterFiles present;  // with the declared users
+        document::Document chart = {};
+        std::vector<SecretDelivery> deliveries = {};
+    };
+    // Writes what has changed, and checks everything again every five minutes. Returns what could
+    // not be written.
+    boost::asio::awaitable<std::vector<Notice>> publish(Inputs inputs,
                                                         boost::asio::thread_pool& disk);
 
   private:
@@ -49,6 +54,7 @@ class UserSecrets {
     ClusterFolder folder_;
     std::map<std::string, Files> written_;  // by the object's name; no files: it was deleted
     SteadyTime checked_;
+    Files published_cas_;  // by Secret; read only before a listener's certificate changes
     std::map<std::string, Files> delivered_;          // by "NAMESPACE/NAME"
     std::map<std::string, std::string> undelivered_;  // why, likewise
     SteadyTime deliveries_checked_;

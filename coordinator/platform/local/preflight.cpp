@@ -139,22 +139,26 @@ std::vector<Finding> judge_memory_maps(const std::vector<SegmentCount>& counts, 
     return findings;
 }
 
-std::vector<Finding> judge_java(const Java& java) {
+std::vector<Finding> judge_java(const Java& java, std::string_view kafka_version) {
+    const bool is_four = !kafka_version.starts_with("3.");
+    const int oldest = is_four ? kOldestJavaOfKafka4 : kOldestJava;
+    const int newest = is_four ? kNewestProvenJavaOfKafka4 : kNewestProvenJava;
     const auto found = fmt::format("Java: {} ({}) is ", java.home.string(), java.source);
     if (java.version == 0) {
         return {{true, found + "of an unknown version because `bin/java -version` failed; specify "
                                "another Java with --java-home"}};
     }
-    if (java.version < kOldestJava) {
+    if (java.version < oldest) {
         return {
             {true, fmt::format("{}Java {}, but Kafka requires {} or newer: install "
                                "openjdk-17-jre-headless, or specify another Java with --java-home",
-                               found, java.version, kOldestJava)}};
+                               found, java.version, oldest)}};
     }
-    if (java.version > kNewestProvenJava) {
-        return {{false, fmt::format("{}Java {}, which is newer than the versions that Kafka 3.x is "
-                                    "tested with ({} to {})",
-                                    found, java.version, kOldestJava, kNewestProvenJava)}};
+    if (java.version > newest) {
+        return {
+            {false, fmt::format("{}Java {}, which is newer than the versions that Kafka {}.x is "
+                                "tested with ({} to {})",
+                                found, java.version, is_four ? 4 : 3, oldest, newest)}};
     }
     return {};
 }

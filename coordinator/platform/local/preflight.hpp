@@ -74,7 +74,7 @@ std::vector<Finding> judge_machine(const MachineFacts& facts, const Demand& dema
 std::vector<Finding> judge_disks(const std::vector<DiskFact>& disks, const Demand& demand);
 // Against vm.max_map_count; 0: not known.
 std::vector<Finding> judge_memory_maps(const std::vector<SegmentCount>& counts, std::int64_t most);
-std::vector<Finding> judge_java(const Java& java);
+std::vector<Finding> judge_java(const Java& java, std::string_view kafka_version);
 // An absolute folder of kafka.storage.dirs has room for one broker of a machine.
 std::vector<Finding> judge_storage(const document::Document& document);
 // Absolute folders that the cluster did not have before. `cluster_id`: as kept, empty for a new

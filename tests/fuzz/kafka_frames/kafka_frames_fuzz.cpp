@@ -27,6 +27,7 @@
 #include "common/kafka/elect_leaders.hpp"
 #include "common/kafka/find_coordinator.hpp"
 #include "common/kafka/incremental_alter_configs.hpp"
+#include "common/kafka/list_config_resources.hpp"
 #include "common/kafka/list_groups.hpp"
 #include "common/kafka/list_offsets.hpp"
 #include "common/kafka/list_partition_reassignments.hpp"
@@ -154,6 +155,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
             break;
         case 26:
             static_cast<void>(decode_delete_groups(frame));
+            static_cast<void>(decode_list_config_resources(frame));
             static_cast<void>(decode_delete_records(frame));
             break;
         case 27:

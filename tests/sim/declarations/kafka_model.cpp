@@ -236,6 +236,36 @@ Result<void> KafkaModel::drop(const std::string& name) {
     return state.save();
 }
 
+Result<std::map<std::string, coordinator::GroupSettings>> KafkaModel::read_groups(
+    const std::vector<std::string>& names) {
+    TRY_VOID(reach());
+    const TextMap defaults{{"share.auto.offset.reset", "latest"},
+                           {"share.delivery.count.limit", "5"},
+                           {"share.record.lock.duration.ms", "30000"}};
+    std::map<std::string, coordinator::GroupSettings> found;
+    for (const auto& name : names) {
+        auto& own = groups[name];
+        for (const auto& [key, value] : defaults) {
+            found[name].push_back({.name = key,
+                                   .value = own.contains(key) ? own[key] : value,
+                                   .source = own.contains(key) ? kafka::ConfigSource::group
+                                                               : kafka::ConfigSource::built_in});
+        }
+    }
+    return found;
+}
+
+Result<void> KafkaModel::send(const Approved<guard::GroupChange>& change) {
+    return write([&] {
+        for (const auto& [key, from, to] : change->settings) {
+            groups[change->group].erase(key);
+            if (to) {
+                groups[change->group][key] = *to;
+            }
+        }
+    });
+}
+
 Result<KafkaState> KafkaModel::read(const ReadScope& scope) {
     TRY_VOID(reach());
     KafkaState state;

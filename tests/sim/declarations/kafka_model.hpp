@@ -50,6 +50,7 @@ class KafkaModel final : public KafkaAdmin {
     TextMap logins;  // passwords by user
     std::optional<std::set<kafka::Acl>> acls = std::set<kafka::Acl>();
     coordinator::Quotas quotas;
+    std::map<std::string, TextMap> groups;
     // It has the authorizer's settings. Each earlier one is a revision.
     document::Document configuration{.authorization = {.is_on = true}};
     std::vector<coordinator::Revision> revisions;
@@ -98,16 +99,20 @@ class KafkaModel final : public KafkaAdmin {
     Result<TopicDescription> describe(const std::string& topic) override;
     Result<UserState> read_user(const document::DeclaredUser& user,
                                 const std::set<std::string>& listed) override;
+    Result<std::map<std::string, coordinator::GroupSettings>> read_groups(
+        const std::vector<std::string>& names) override;
     guard::AclContext acl_context() override;
     Result<void> validate(const guard::TopicCreation& change) override;
     Result<void> validate(const guard::TopicChange& change) override;
     Result<void> validate(const guard::BrokerChange& /*change*/) override { return reach(); }
     Result<void> validate(const guard::QuotaChange& /*change*/) override { return reach(); }
+    Result<void> validate(const guard::GroupChange& /*change*/) override { return reach(); }
     Result<void> validate(const document::DeclaredUser& user) override;
     Result<void> send(const Approved<guard::TopicCreation>& change) override;
     Result<void> send(const Approved<guard::TopicChange>& change) override;
     Result<void> send(const Approved<guard::TopicDeletion>& change) override;
     Result<void> send(const Approved<guard::BrokerChange>& change) override;
+    Result<void> send(const Approved<guard::GroupChange>& change) override;
     Result<void> send(const Approved<guard::AclChange>& change) override;
     Result<void> send(const Approved<guard::QuotaChange>& change) override;
     Result<void> send(const Approved<guard::UserChange>& change, const document::DeclaredUser& user,

@@ -132,12 +132,16 @@ TEST(Preflight, SaysAllAtOnce) {
 }
 
 TEST(Preflight, JudgesTheVersionOfJava) {
-    EXPECT_THAT(judge_java({"/java", 17, "JAVA_HOME"}), IsEmpty());
-    EXPECT_THAT(judge_java({"/java", 11, "JAVA_HOME"}), IsEmpty());
-    EXPECT_THAT(judge_java({"/java", 8, "JAVA_HOME"}),
+    EXPECT_THAT(judge_java({"/java", 17, "JAVA_HOME"}, "3.9.2"), IsEmpty());
+    EXPECT_THAT(judge_java({"/java", 11, "JAVA_HOME"}, "3.9.2"), IsEmpty());
+    EXPECT_THAT(judge_java({"/java", 8, "JAVA_HOME"}, "3.9.2"),
                 ElementsAre(AllOf(fatal("JAVA_HOME"), fatal("openjdk-17"))));
-    EXPECT_THAT(judge_java({"/java", 25, "PATH"}), ElementsAre(warning("25")));
-    EXPECT_THAT(judge_java({"/java", 0, "PATH"}), ElementsAre(fatal("java -version")));
+    EXPECT_THAT(judge_java({"/java", 25, "PATH"}, "3.9.2"), ElementsAre(warning("25")));
+    EXPECT_THAT(judge_java({"/java", 21, "PATH"}, "4.0.2"), IsEmpty());
+    EXPECT_THAT(judge_java({"/java", 25, "PATH"}, "4.4.0"), IsEmpty());
+    EXPECT_THAT(judge_java({"/java", 26, "PATH"}, "4.4.0"), ElementsAre(warning("17 to 25")));
+    EXPECT_THAT(judge_java({"/java", 11, "PATH"}, "4.4.0"), ElementsAre(fatal("17 or newer")));
+    EXPECT_THAT(judge_java({"/java", 0, "PATH"}, "3.9.2"), ElementsAre(fatal("java -version")));
 }
 
 TEST(Preflight, RefusesAbsoluteFoldersThatBrokersWouldShare) {

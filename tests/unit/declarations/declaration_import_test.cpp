@@ -63,7 +63,12 @@ spec:
       port: 9094
       tls: true
       type: "nodeport"
+    - name: "clients"
+      port: 9092
+      tls: true
+      type: "internal"
 )");
+    EXPECT_THAT(imported.warnings, ElementsAre(HasSubstr("also listen on 9092")));
     EXPECT_THAT(imported.left_out,
                 ElementsAre(HasSubstr("does not discover addresses"), HasSubstr("oauth"),
                             HasSubstr("spec.kafka.version"),

@@ -104,6 +104,10 @@ TEST(BrokerAddress, ComesBeforeItsBrokerAndGoesAfterIt) {
     EXPECT_EQ(between.kafka.replicas, 2);
     EXPECT_EQ(between.kafka.listeners.at(0).brokers, three.kafka.listeners.at(0).brokers);
     EXPECT_THAT(differences(three, with_addresses_of_other_brokers(two, three)), IsEmpty());
+    const auto patterned = parsed(with_outside("advertised: 'h{id}:1'", 3));
+    auto scaled = with_addresses_of_other_brokers(patterned, two);
+    scaled.kafka.replicas = 3;
+    EXPECT_THAT(document::check(scaled), IsEmpty());
 }
 
 }  // namespace

@@ -77,6 +77,8 @@ TEST(NativeLevel, FollowsTheText) {
     EXPECT_EQ(native_level("# A fatal error has been detected"), LogLevel::fatal);
     EXPECT_EQ(native_level("Picked up JAVA_TOOL_OPTIONS: -Dx=1"), LogLevel::info);
     EXPECT_EQ(native_level("[0.012s][warning][cds] shared class paths mismatch"), LogLevel::warn);
+    EXPECT_EQ(native_level("[0.004s][error][cds] Disabling optimized module handling"),
+              LogLevel::warn);
 }
 
 }  // namespace

@@ -1,5 +1,6 @@
 // Leadership handover in rolls and drains, on a simulated KRaft cluster.
 #include <random>
+#include "common/agent_api/symptoms.hpp"
 #include "common/kafka/canary_topic_name.hpp"
 #include "coordinator/operations/leaders_return.hpp"
 #include "coordinator/plan/settled.hpp"
@@ -97,6 +98,30 @@ std::vector<CountsByTopic> elections_of_return(int steps, int succeeding) {
         });
     }
     return elections;
+}
+
+TEST(Handover, NoLeaderReturnsToABrokerThatLoadsTheIndexOfTieredStorage) {
+    auto view = view_of_mixed_traffic(1);
+    auto& broker = *std::ranges::find(view.nodes, "kafka-0", &NodeView::name);
+    broker.symptoms = std::make_shared<agent_api::Symptoms>(
+        agent_api::Symptoms{.found = {{.code = agent_api::kRemoteIndexLoading}}});
+    Attention attention;
+    const auto elects_a_minute_later = [&] {
+        view.kafka.taken = view.now += std::chrono::seconds{59};
+        for (auto& node : view.nodes) {
+            node.heard = view.now;
+        }
+        Step step;
+        EXPECT_EQ(return_leaders(led_by_others(view.kafka, 0), attention,
+                                 {.view = view, .now = view.now}, step),
+                  LeadersReturn::under_way);
+        return !step.elected.empty();
+    };
+    for (int minute = 0; minute < 8; ++minute) {
+        EXPECT_FALSE(elects_a_minute_later());
+    }
+    broker.symptoms.reset();
+    EXPECT_TRUE(elects_a_minute_later());
 }
 
 TEST(Handover, IdlePartitionsReturnFirstAndWarmTheBrokerUp) {

@@ -45,11 +45,14 @@ class ReleaseObjects : public ::testing::Test {
             "apiVersion: ballast/v1\nname: demo\nkafka:\n  listeners: [{name: login, port: 9095, "
             "type: internal, authentication: scram-sha-512}]\nusers: [" +
             user + "]\n";
+        const auto document = document::read(text, "").value().document;
+        return publish({{document, {}}, document, parse_deliveries(deliveries)});
+    }
+    std::vector<Notice> publish(const UserSecrets::Inputs& inputs) {
         UserSecrets secrets(server_.api(), {root_.path()});
         // NOLINTNEXTLINE(cppcoreguidelines-avoid-capturing-lambda-coroutines)
         const auto work = [&]() -> boost::asio::awaitable<Result<std::vector<Notice>>> {
-            co_return co_await secrets.publish(document::read(text, "").value().document,
-                                               parse_deliveries(deliveries), disk_);
+            co_return co_await secrets.publish(inputs, disk_);
         };
         return run_here(work()).value();
     }
@@ -164,6 +167,37 @@ TEST_F(ReleaseObjects, ASecretIsDeliveredOnlyWithItsOwnersConsent) {
     EXPECT_THAT(server_.ids("secrets"), ElementsAre("secrets/kafka"));
 }
 
+TEST_F(ReleaseObjects, ASecretFitsTheListenersOwnCertificateAlsoWhileThatChanges) {
+    const auto with_certificate = [&](const std::string& name) {
+        std::filesystem::create_directories(root_.path() / name);
+        EXPECT_TRUE(write_file_durably(root_.path() / name / "ca.crt", name + "\n"));
+        auto files = with_brokers(2);
+        files.document.name = "demo";
+        files.document.declared.users = {{.name = "billing"}};
+        files.document.kafka.listeners = {{.name = "out",
+                                           .port = 9094,
+                                           .type = "clusterip",
+                                           .advertised = "b{id}:443",
+                                           .tls = true,
+                                           .authentication = "plain",
+                                           .certificates = root_.path() / name}};
+        return files;
+    };
+    store_password();
+    const auto before = with_certificate("first");
+    const auto after = with_certificate("second");
+    const auto ca_with = [&](const ClusterFiles& present, const ClusterFiles& chart) {
+        EXPECT_THAT(publish({present, chart.document}), IsEmpty());
+        return server_.secret("demo-user-billing", "ca.crt");
+    };
+    EXPECT_EQ(ca_with(before, before), "first\n");
+    EXPECT_EQ(server_.secret("demo-user-billing", "bootstrap.servers"), "b0:443,b1:443");
+    std::filesystem::remove_all(root_.path() / "first");
+    EXPECT_EQ(ca_with(before, after), "first\nsecond\n");
+    EXPECT_EQ(ca_with(before, after), "first\nsecond\n");
+    EXPECT_EQ(ca_with(after, after), "second\n");
+}
+
 TEST_F(ReleaseObjects, FluxIsToldNotToPruneWhatAnEarlierReleaseHasMarked) {
     auto service = ballast::test::chart_object("kafka");
     service["metadata"]["annotations"]["ballast.dev/in-use"] = "true";
@@ -180,6 +214,8 @@ TEST_F(ReleaseObjects, LeftoversAreDeletedOnlyAfterHelmHasUninstalledTheCluster)
     for (const auto* id : {"statefulsets/pool", "services/out", "persistentvolumeclaims/data"}) {
         server_.put(id, object);
     }
+    object["metadata"]["labels"]["ballast.dev/outlives-release"] = "true";
+    server_.put("services/kept", object);
     for (const auto* id : {"configmaps/demo", "services/demo-coordinator"}) {
         server_.put(id, {});
         EXPECT_FALSE(run_here(remove_leftovers(server_.api(), "demo")));
@@ -191,7 +227,9 @@ TEST_F(ReleaseObjects, LeftoversAreDeletedOnlyAfterHelmHasUninstalledTheCluster)
 
 TEST(FieldOwners, GoBackToTheChartWithoutTheReplicas) {
     const std::string helm =
-        R"({"fieldsV1":{"f:spec":{"f:serviceName":{}}},"manager":"helm","operation":"Apply"})";
+        R"({"fieldsV1":{"f:metadata":{"f:labels":{"f:app.kubernetes.io/instance":{}}},)"
+        R"("f:spec":{"f:serviceName":{}}},"manager":"helm","operation":"Apply"})";
+    const std::string other = R"({"manager": "dns", "operation": "Apply"},)";
     const auto owned_by = [](const std::string& entries) {
         return parse_json(R"({"metadata": {"managedFields": [)" + entries + "]}}").value();
     };
@@ -203,7 +241,7 @@ TEST(FieldOwners, GoBackToTheChartWithoutTheReplicas) {
         return to_json(field_owners_patch(object)["metadata"]["managedFields"]);
     };
     EXPECT_TRUE(field_owners_patch(owned_by(helm)).isNull());
-    EXPECT_THAT(owners(owned_by(helm + "," + written("f:template"))),
+    EXPECT_THAT(owners(owned_by(other + helm + "," + written("f:template"))),
                 HasSubstr(R"({"f:serviceName":{},"f:template":{}}},"manager":"helm")"));
     for (const auto& since : {std::string(), helm + ","}) {
         auto restored = owned_by(since + written("f:replicas"));

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <gmock/gmock.h>
 
+#include <cmath>
 #include <functional>
 
 #include "common/base/files.hpp"
@@ -90,6 +91,18 @@ TEST(GaugeTable, EachRuleTellsDistressFromOrdinaryWork) {
         {"GarbageCollector", 60, collector("G1 Old Generation", 50, 1500), "info GC_PAUSES_LONG"},
         {"GarbageCollector", 60, collector("G1 Old Generation", 400, 500),
          "warning GC_PAUSES_LONG"},
+        {"RemoteCopyErrors", 60, [](double at) { return constant(at > 40 ? 9 : 0)(0); }, ""},
+        {"RemoteCopyErrors", 70, [](double at) { return constant(std::floor(at / 30))(0); },
+         "warning REMOTE_UPLOADS_BEHIND"},
+        {"RemoteCopyErrors", 120, [](double at) { return constant(std::min(at, 60.0))(0); }, ""},
+        {"RemoteCopyLag", 400, constant(1e9), ""},
+        {"RemoteCopyLag", 400, [](double at) { return constant(std::fmod(at, 90))(0); }, ""},
+        {"RemoteCopyLag", 400, [](double at) { return constant(at)(0); },
+         "warning REMOTE_UPLOADS_BEHIND"},
+        {"RemoteFetchErrors", 30, [](double at) { return constant(at)(0); },
+         "warning REMOTE_READS_FAIL"},
+        {"AuxStateErrors", 30, [](double at) { return constant(at)(0); },
+         "warning REMOTE_READS_FAIL"},
         {"OperatingSystem", 0, constant(800, 1000), ""},
         {"OperatingSystem", 0, constant(900, 1000), "warning OPEN_FILES_NEAR_LIMIT"},
         {"OperatingSystem", 0, constant(900), ""},

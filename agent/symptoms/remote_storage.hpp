@@ -1,0 +1,40 @@
+// What the gauges do not tell about one JVM's tiered storage. Pure.
+#pragma once
+
+#include <deque>
+#include <optional>
+#include <span>
+#include <string_view>
+#include <vector>
+
+#include "agent/recovery/start_facts.hpp"
+#include "common/agent_api/symptoms.hpp"
+
+namespace ballast::agent {
+
+class RemoteStorageHistory {
+  public:
+    void add_log_message(std::string_view message, SteadyTime now);
+
+    // A started broker is in sync before it has read the index of its remote segments, and until
+    // then it fails reads of them. Kafka has no gauge or request for that, only two INFO lines.
+    std::optional<agent_api::Symptom> loading(SteadyTime now) const;
+
+    // Adds to the symptom about uploads when a disk will be full. The long forecast of the
+    // coordinator would be late, because the disks did not grow before.
+    void explain(std::vector<agent_api::Symptom>& found, std::span<const DirFacts> disks,
+                 SteadyTime now);
+
+  private:
+    struct FreeSpace {
+        SteadyTime at;
+        std::vector<std::int64_t> bytes;  // for each disk
+    };
+    std::optional<SteadyTime> loading_since_;
+    bool has_loaded_ = false;
+    std::deque<FreeSpace> free_;  // oldest first
+
+    std::optional<std::chrono::seconds> time_left() const;
+};
+
+}  // namespace ballast::agent

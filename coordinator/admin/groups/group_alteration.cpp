@@ -1,0 +1,120 @@
+#include "coordinator/admin/groups/group_alteration.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
+#include "coordinator/admin/cluster_kafka.hpp"
+#include "coordinator/admin/guarded_request.hpp"
+#include "coordinator/admin/topics/topic_json.hpp"
+
+namespace ballast {
+namespace {
+
+Result<coordinator::GroupSettings> settings_of_group(KafkaAdmin& kafka, const std::string& group) {
+    if (group.empty()) {
+        return fail(ErrorKind::invalid, "the group ID must not be empty");
+    }
+    TRY(auto groups, kafka.read_groups({group}));
+    std::ranges::sort(groups[group], {}, &kafka::ConfigEntry::name);
+    return std::move(groups[group]);
+}
+
+Result<AdminAnswer> get_group_settings(const AdminCluster& cluster, const AdminRequest& request) {
+    const auto group = coordinator::text_of(request.http, "group");
+    ClusterKafka kafka(cluster);
+    TRY(const auto settings, settings_of_group(kafka, group));
+    AdminAnswer answer;
+    answer.body["group"] = group;
+    answer.body["settings"] = Json::arrayValue;
+    for (const auto& entry : settings) {
+        answer.body["settings"].append(config_entry_json(entry));
+    }
+    return answer;
+}
+
+template <bool Applies>
+Result<AdminAnswer> alter_group(const AdminCluster& cluster, const AdminRequest& request) {
+    const JsonView body(request.body);
+    TRY_VOID(body.only({"group", "config", "unset", "accept_loss", "accept_effects"}));
+    TRY(const auto group, body.string("group"));
+    TopicAlterOptions options;
+    TRY(options.config, requested_config(request.body));
+    TRY(options.unset, body.strings("unset"));
+    ClusterKafka kafka(cluster);
+    TRY(const auto present, settings_of_group(kafka, group));
+    TRY(const auto change, plan_group_change(group, present, options));
+    ChangeSet changes;
+    changes.groups.assign(change.settings.empty() ? 0 : 1, change);
+    const bool does = Applies && !changes.groups.empty();
+    TRY(const auto effects, make_requested_changes(cluster, kafka, request, changes, !does));
+    AdminAnswer answer{.body = topic_change_json("", {.settings = change.settings}, does)};
+    answer.body.removeMember("topic");
+    answer.body.removeMember("partitions");
+    answer.body["group"] = group;
+    answer.body["losses"] = answer.body["warnings"] = Json::arrayValue;
+    for (const auto& effect : effects) {
+        if (effect.kind == guard::EffectKind::loses_records) {
+            answer.body["losses"].append(effect.key + ": " + effect.message);
+        }
+    }
+    add_effects(answer.body, effects);
+    if (does) {
+        answer.event =
+            fmt::format("altered group {}: {}", group, join(describe_group_change(change), ", "));
+    }
+    return answer;
+}
+
+}  // namespace
+
+Result<guard::GroupChange> plan_group_change(const std::string& group,
+                                             const coordinator::GroupSettings& present,
+                                             const TopicAlterOptions& options) {
+    TopicDescription like_topic{.config = coordinator::own_settings(present)};
+    std::vector<std::string> known;
+    for (const auto& entry : present) {
+        like_topic.in_force[entry.name] = entry.value.value_or("");
+        known.push_back(entry.name);
+    }
+    auto keys = options.unset;
+    for (const auto& entry : options.config) {
+        keys.push_back(entry.first);
+    }
+    for (const auto& key : keys) {
+        if (!like_topic.in_force.contains(key)) {
+            const auto near = nearest(key, known);
+            return fail(ErrorKind::invalid,
+                        fmt::format("the brokers have no group setting {}; {}", key,
+                                    near ? fmt::format("did you mean {}?", *near)
+                                         : "`ballast group settings GROUP` lists them"));
+        }
+    }
+    TRY(auto change, plan_change(like_topic, options));
+    return guard::GroupChange{.group = group, .settings = std::move(change.settings)};
+}
+
+std::vector<std::string> describe_group_change(const guard::GroupChange& change) {
+    return describe_topic_change({.settings = change.settings});
+}
+
+std::vector<AdminRoute> group_settings_routes() {
+    auto show = admin_route("GET", "/v1/group/settings", get_group_settings, "getGroupSettings",
+                            "Returns the effective settings of a group", "GroupSettings");
+    show.api.query = {{.name = "group",
+                       .type = coordinator::ParameterType::text,
+                       .description = "The group ID.",
+                       .required = true}};
+    auto plan = admin_route(
+        "POST", "/v1/plan/group/alter", alter_group<false>, "planGroupAlteration",
+        "Validates a change to a group's settings and shows whether it may lose records",
+        "GroupAlteration", "GroupAlterRequest");
+    plan.api.route.only_reads = true;
+    return {show, plan,
+            admin_route("POST", "/v1/group/alter", alter_group<true>, "alterGroup",
+                        "Changes the settings of a group", "GroupAlteration", "GroupAlterRequest")};
+}
+
+}  // namespace ballast
