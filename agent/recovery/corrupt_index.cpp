@@ -43,7 +43,8 @@ std::optional<Finding> rebuilt(const LogEntry& entry) {
     };
     for (const auto rebuild : kRebuilds) {
         const auto at = entry.message.find(rebuild);
-        if (at != std::string::npos) {
+        // Kafka also loads a partition whose deletion a restart has interrupted.
+        if (at != std::string::npos && !entry.message.contains("-delete/")) {
             const auto file = std::string_view(entry.message).substr(at + rebuild.size());
             return Finding{.code = "INDEX_REBUILT",
                            .reason = fmt::format("Kafka rebuilt the index files of {}",

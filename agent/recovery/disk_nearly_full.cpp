@@ -45,7 +45,7 @@ const ByRole<std::string> kRemedies{
     .kafka =
         "free up space or enlarge the file system; you can delete files that are not Kafka's, but "
         "never delete segments by hand; a lower retention.ms or retention.bytes frees space once "
-        "the broker is running",
+        "the broker is running, but for a tiered topic lower only local.retention.ms",
     .zookeeper =
         "free up space or enlarge the file system; you can delete old snapshots and transaction "
         "logs (PurgeTxnLog), but keep the newest three snapshots and all logs since the oldest of "

@@ -7,6 +7,8 @@
 #include <cmath>
 #include <ranges>
 
+#include "agent/symptoms/gauge_history.hpp"
+#include "agent/symptoms/remote_gauges.hpp"
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
 
@@ -24,27 +26,6 @@ constexpr seconds kHistoryKept{600};
 constexpr std::size_t kMostObjectsNamed = 3;
 constexpr std::string_view kProduceTime =
     "kafka.network:type=RequestMetrics,name=LocalTimeMs,request=Produce";
-
-// The readings from the last one that is at least `span` older than the newest. It is empty if the
-// history is shorter.
-auto readings_over(const GaugeHistory& history, seconds span) {
-    const auto start = std::ranges::find_if(history | std::views::reverse, [&](const auto& one) {
-        return history.back().at - one.at >= span;
-    });
-    return std::ranges::subrange(start == history.rend() ? history.end() : std::prev(start.base()),
-                                 history.end());
-}
-
-bool holds_over(const GaugeHistory& history, seconds span, auto holds) {
-    const auto readings = readings_over(history, span);
-    return !readings.empty() &&
-           std::ranges::all_of(readings, [&](const auto& one) { return holds(one.sum()); });
-}
-
-double detail_of(const GaugeReading& reading, const std::string& key = {}) {
-    const auto found = reading.details.find(key);
-    return found == reading.details.end() ? 0 : found->second;
-}
 
 std::string first_few(std::vector<std::string> names) {
     const auto all = names.size();
@@ -78,38 +59,6 @@ Alarm above_zero_lately(const GaugeHistory& history, const SymptomSubject& /*nod
                                           history.back().at - reading.at < seconds{30};
                                })
                ? Alarm(GaugeAlarm{})
-               : std::nullopt;
-}
-
-// For a count of errors. Kafka repeats an upload every 30 s, and one failure alone is routine.
-Alarm keeps_counting(const GaugeHistory& history, const SymptomSubject& /*node*/) {
-    const auto now = history.back().at;
-    std::vector<SteadyTime> rises;
-    double errors = 0;
-    for (std::size_t i = 1; i < history.size(); ++i) {
-        const auto more = history[i].sum() - history[i - 1].sum();
-        if (more > 0 && now - history[i].at <= seconds{90}) {
-            rises.push_back(history[i].at);
-            errors += more;
-        }
-    }
-    return !rises.empty() && now - rises.back() <= seconds{45} &&
-                   rises.back() - rises.front() >= seconds{20}
-               ? Alarm({.measured = fmt::format("{:.0f}", errors)})
-               : std::nullopt;
-}
-
-Alarm lag_keeps_growing(const GaugeHistory& history, const SymptomSubject& /*node*/) {
-    constexpr seconds kSpan{300};
-    const auto lag = history.back().sum();
-    if (!holds_over(history, kSpan, [](double bytes) { return bytes > 0; })) {
-        return std::nullopt;
-    }
-    const auto older = readings_over(history, kSpan).front().sum();
-    const auto middle = readings_over(history, kSpan / 2).front().sum();
-    return holds_over(history, seconds{60}, [&](double bytes) { return bytes > middle; }) &&
-                   middle > older
-               ? Alarm({.measured = rounded_size(static_cast<std::int64_t>(lag))})
                : std::nullopt;
 }
 
@@ -334,7 +283,27 @@ constexpr std::array kGaugeRows{
                         "for five minutes",
              .advice = "check the throughput of the remote storage, and raise "
                        "remote.log.manager.copy.max.bytes.per.second or "
-                       "remote.log.manager.copier.thread.pool.size with `ballast apply`"},
+                       "remote.log.manager.copier.thread.pool.size with `ballast apply`. This is "
+                       "expected while remote.copy.lag.ms or .bytes delays a topic's uploads"},
+    GaugeRow{
+        .gauge =
+            {"kafka.log.remote:type=RemoteLogManager,name=RemoteLogManagerTasksAvgIdlePercent"},
+        .detail = {"kafka.server:type=BrokerTopicMetrics,name=RemoteCopyRequestsPerSec", "Count"},
+        .rule = uploads_hang,
+        .code = agent_api::kRemoteUploadsBehind,
+        .severity = kWarning,
+        .finding = "{measured} for five minutes, so segments wait on the broker's disk",
+        .advice = "check that the remote storage answers; the thread dump in `ballast support "
+                  "{node}` shows where uploads wait"},
+    GaugeRow{
+        .gauge = {"kafka.server:type=DelayedRemoteFetchMetrics,name=ExpiresPerSec", "Count"},
+        .detail = {"kafka.server:type=BrokerTopicMetrics,name=RemoteFetchBytesPerSec", "Count"},
+        .rule = reads_expire,
+        .code = "REMOTE_READS_FAIL",
+        .severity = kWarning,
+        .finding = "{measured} reads from tiered storage have timed out lately",
+        .advice = "check that the remote storage answers; if it is only slow, raise "
+                  "remote.fetch.max.wait.ms with `ballast apply`"},
     GaugeRow{
         .gauge = {"kafka.server:type=BrokerTopicMetrics,name=RemoteFetchErrorsPerSec", "Count"},
         .rule = keeps_counting,

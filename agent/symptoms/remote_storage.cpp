@@ -7,24 +7,31 @@
 namespace ballast::agent {
 
 void RemoteStorageHistory::add_log_message(std::string_view message, SteadyTime now) {
-    if (!loading_since_ && message.starts_with("Received leadership notifications with leader")) {
-        loading_since_ = now;
+    if (message.starts_with("Successfully configured topic-based RLMM")) {
+        configured_ = now;
+    } else if (message.starts_with("Initialized topic-based RLMM resources successfully")) {
+        has_connected_ = true;
+    } else if (!notified_ && message.starts_with("Received leadership notifications with leader")) {
+        notified_ = now;
+    } else if (message.starts_with("Initialized for all the ")) {
+        has_loaded_ = has_loaded_ || message.contains(" assigned user-partitions");
+    } else if (message.starts_with("Updating assignments for partitions added: [] and removed")) {
+        notified_.reset();  // Without partitions, Kafka never says that it has loaded them.
     }
-    has_loaded_ = has_loaded_ || (message.starts_with("Initialized for all the ") &&
-                                  message.contains(" assigned user-partitions"));
 }
 
 std::optional<agent_api::Symptom> RemoteStorageHistory::loading(SteadyTime now) const {
-    // The second line never comes if the topic is deleted or the log level is raised meanwhile.
     constexpr std::chrono::minutes kLongest{10};
-    if (!loading_since_ || has_loaded_ || now - *loading_since_ > kLongest) {
+    const auto since = !has_connected_ ? configured_ : has_loaded_ ? std::nullopt : notified_;
+    if (!configured_ || !since) {
         return std::nullopt;
     }
     return agent_api::Symptom{
         .code = agent_api::kRemoteIndexLoading,
+        .severity = now - *since > kLongest ? agent_api::kWarning : agent_api::kInformation,
         .reason =
-            "the broker is still loading the index of tiered storage, and cannot serve old "
-            "records yet",
+            "the broker has not loaded the index of tiered storage yet, so it can neither serve "
+            "old records nor upload new ones",
         .next_step =
             "if this lasts, run `ballast topic describe __remote_log_metadata`, and check "
             "that remote.log.metadata.manager.listener.name admits the brokers"};

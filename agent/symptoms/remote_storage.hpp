@@ -17,7 +17,9 @@ class RemoteStorageHistory {
     void add_log_message(std::string_view message, SteadyTime now);
 
     // A started broker is in sync before it has read the index of its remote segments, and until
-    // then it fails reads of them. Kafka has no gauge or request for that, only two INFO lines.
+    // then it fails reads of them. Kafka has no gauge or request for that, only INFO lines.
+    // It exits if it cannot connect to the index for two minutes. Of a JVM that an earlier agent
+    // started, nothing is known.
     std::optional<agent_api::Symptom> loading(SteadyTime now) const;
 
     // Adds to the symptom about uploads when a disk will be full. The long forecast of the
@@ -30,7 +32,9 @@ class RemoteStorageHistory {
         SteadyTime at;
         std::vector<std::int64_t> bytes;  // for each disk
     };
-    std::optional<SteadyTime> loading_since_;
+    std::optional<SteadyTime> configured_;
+    std::optional<SteadyTime> notified_;  // of its first tiered partition
+    bool has_connected_ = false;
     bool has_loaded_ = false;
     std::deque<FreeSpace> free_;  // oldest first
 

@@ -18,12 +18,12 @@ Result<void> for_each_change(const ChangeSet& changes, Visit visit) {
         }
         return {};
     };
+    TRY_VOID(each(changes.groups));  // They come before anything that lets a consumer join.
     TRY_VOID(each(changes.new_topics));
     TRY_VOID(each(changes.topics));
     TRY_VOID(each(changes.brokers));
     TRY_VOID(each(changes.quotas));
-    TRY_VOID(each(changes.acls));
-    return each(changes.groups);
+    return each(changes.acls);
 }
 
 // Kafka cannot validate ACLs.

@@ -55,6 +55,7 @@ struct TopicChange {
     bool needs_eligible_leaders = false;
     std::vector<LaggingPartition> lagging = {};
     bool is_imported = false;
+    bool is_tiered = false;
 
     bool adds_partitions() const { return partitions_to != partitions_from; }
     bool is_empty() const { return !adds_partitions() && settings.empty(); }

@@ -88,6 +88,10 @@ constexpr auto kRiskySettings = std::to_array<RiskySetting>({
      "10080"},
     {"", kIndexRetention, lowers_limit,
      "records in tiered storage are lost when their index in __remote_log_metadata expires", "-1"},
+    {"", "remote.log.storage.system.enable", turns_off,
+     "tiered topics lose all records that are only in tiered storage, and enabling it again does "
+     "not bring them back",
+     "false"},
     {"remote.storage.enable", "", turns_off, kDropsRemote},
     {"remote.log.delete.on.disable", "", turns_on, kDropsRemote},
     {"share.delivery.count.limit", "", lowers,

@@ -140,6 +140,14 @@ Effects effects_of(const TopicChange& change) {
     for (const auto& setting : change.settings) {
         add_setting_effects(effects, about, setting, change.lagging, change.needs_eligible_leaders);
     }
+    for (auto& effect : effects) {
+        if (change.is_tiered && effect.kind == EffectKind::loses_records &&
+            effect.key.starts_with("retention.")) {
+            effect.message +=
+                ", also from tiered storage; to free only the brokers' disks, lower local." +
+                effect.key;
+        }
+    }
     return effects;
 }
 

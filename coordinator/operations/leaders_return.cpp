@@ -85,8 +85,9 @@ std::vector<std::size_t> next_to_return(const PartitionTable& table,
 const NodeView* loading_leader(const std::vector<std::size_t>& away, const ClusterView& view) {
     const auto& table = view.kafka.partitions;
     for (const auto& node : view.nodes) {
-        if (is_fresh(view, node.heard) &&
-            find_symptom(node, agent_api::kRemoteIndexLoading) != nullptr &&
+        const auto* const loading = find_symptom(node, agent_api::kRemoteIndexLoading);
+        if (is_fresh(view, node.heard) && loading != nullptr &&
+            loading->severity == agent_api::kInformation &&
             std::ranges::any_of(away, [&](std::size_t place) {
                 return table.brokers()[table.replicas(place).front()] == node.id;
             })) {

@@ -9,6 +9,7 @@
 
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
+#include "coordinator/model/node_symptoms.hpp"
 #include "coordinator/operations/handover.hpp"
 #include "coordinator/operations/kinds.hpp"
 #include "coordinator/operations/leaders_return.hpp"
@@ -134,7 +135,9 @@ class Follower {
             attention.served_first = seen->incarnation;
         }
         const bool knows_topics = seen->topics_known.value_or(true);  // older agents do not say
-        if (attention.served_first == seen->incarnation && knows_topics) {
+        const auto* const loading = find_symptom(*seen, agent_api::kRemoteIndexLoading);
+        const bool is_stuck = loading != nullptr && loading->severity != agent_api::kInformation;
+        if (attention.served_first == seen->incarnation && knows_topics && !is_stuck) {
             attention.moved = now_.now;
         }
         // Who cancels does not wait for replicas for hours: each later plan looks at them.
@@ -145,6 +148,12 @@ class Follower {
         if (!knows_topics) {
             const auto words = fmt::format("{} has not loaded the topic metadata yet", node.name);
             wait("TOPICS_NOT_KNOWN", node, words);
+            give_up(node, attention, words);
+            return NodePhase::catching_up;
+        }
+        if (loading != nullptr && !(is_stuck && operation_.work.options.allow_unavailable)) {
+            const auto words = node.name + " has not loaded the index of tiered storage yet";
+            wait(agent_api::kRemoteIndexLoading, node, words);
             give_up(node, attention, words);
             return NodePhase::catching_up;
         }

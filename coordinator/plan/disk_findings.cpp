@@ -23,8 +23,8 @@ int percent_used(const NodeView& node) {
 // Others' room helps only where replicas lie unevenly.
 std::string next_step(bool is_uneven) {
     return is_uneven ? "run `ballast rebalance --dry-run` to see a plan that fixes this"
-                     : "enlarge the disk, shorten the retention, or add brokers with `ballast "
-                       "scale kafka N`";
+                     : "enlarge the disk, shorten the retention (of a tiered topic, only "
+                       "local.retention.ms), or add brokers with `ballast scale kafka N`";
 }
 
 }  // namespace

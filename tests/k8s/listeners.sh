@@ -33,11 +33,11 @@ public_secret() {
     kube apply -f -
 }
 
-# With the cluster's names, and with those of HAProxy.
+# With the names that a pod resolves, and with those of HAProxy.
 outside() {
   printf '127.0.0.1 %s.kafka.test\n' any "${hosts[@]}" >"$work/hosts.$BASHPID"
   # shellcheck disable=SC2016  # for the shell inside
-  in_cluster sh -c 'mount --bind "$0" /etc/hosts && exec "$@"' "$work/hosts.$BASHPID" "$@"
+  in_cluster env LOCALDOMAIN=cluster.local RES_OPTIONS=ndots:5 sh -c 'mount --bind "$0" /etc/hosts && exec "$@"' "$work/hosts.$BASHPID" "$@"
 }
 
 start_haproxy() {

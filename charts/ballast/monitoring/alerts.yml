@@ -117,7 +117,7 @@ groups:
           summary: A broker has stopped compacting or replicating ({{ $labels.code }})
           description: Run `ballast health` to see the broker and Kafka's error.
       - alert: KafkaTieredStorageFails
-        expr: ballast_cluster_findings{code=~"REMOTE_UPLOADS_BEHIND|REMOTE_READS_FAIL", severity!="info"} > 0
+        expr: ballast_cluster_findings{code=~"REMOTE_UPLOADS_BEHIND|REMOTE_READS_FAIL|REMOTE_INDEX_LOADING", severity!="info"} > 0
         for: 5m
         labels: {severity: warning}
         annotations:

@@ -29,12 +29,17 @@ std::vector<guard::LaggingPartition> lagging_partitions(const kafka::Topic& topi
     return lagging;
 }
 
+bool is_tiered(const TopicDescription& topic) {
+    return to_lower(value_or(topic.in_force, "remote.storage.enable")) == "true";
+}
+
 Result<TopicChange> plan_change(const TopicDescription& topic, const TopicAlterOptions& options) {
     const auto now = static_cast<std::int32_t>(topic.topic.partitions.size());
     TopicChange change{.topic = topic.topic.name,
                        .id = topic.topic.id,
                        .partitions_from = now,
-                       .partitions_to = options.partitions.value_or(now)};
+                       .partitions_to = options.partitions.value_or(now),
+                       .is_tiered = is_tiered(topic)};
     if (change.partitions_to < now) {
         return fail(ErrorKind::invalid,
                     fmt::format("{} has {}, and Kafka can only add partitions; to get "

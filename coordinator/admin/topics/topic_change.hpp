@@ -26,6 +26,8 @@ Result<TopicChange> plan_change(const TopicDescription& topic, const TopicAlterO
 // One line for each change, such as "partitions: 3 -> 6".
 std::vector<std::string> describe_topic_change(const TopicChange& change);
 
+bool is_tiered(const TopicDescription& topic);
+
 std::vector<guard::LaggingPartition> lagging_partitions(const kafka::Topic& topic);
 
 }  // namespace ballast

@@ -138,10 +138,9 @@ Result<AdminAnswer> get_topic(const AdminCluster& cluster, const AdminRequest& r
     auto logs = read_partition_logs(client.brokers(), topic.topic);
     add_log_sizes(client.brokers(), name, logs);
     AdminAnswer answer{.body = topic_json(topic, filter, targets, logs)};
-    const auto tiered = topic.in_force.find("remote.storage.enable");
-    const bool is_tiered = tiered != topic.in_force.end() && to_lower(tiered->second) == "true";
-    const auto remote = is_tiered ? read_remote_bytes(client.brokers(), name, logs) : std::nullopt;
-    answer.body["is_tiered"] = is_tiered;
+    const auto remote =
+        is_tiered(topic) ? read_remote_bytes(client.brokers(), name, logs) : std::nullopt;
+    answer.body["is_tiered"] = is_tiered(topic);
     answer.body["remote_bytes"] = remote ? Json::Value(*remote) : Json::Value();
     answer.body["warnings"] = std::move(warnings);
     return answer;

@@ -11,6 +11,7 @@
 #include "coordinator/admin/topics/internal_topics.hpp"
 #include "coordinator/admin/topics/partition_logs.hpp"
 #include "coordinator/admin/topics/request_numbers.hpp"
+#include "coordinator/admin/topics/topic_change.hpp"
 #include "coordinator/admin/topics/truncation_by_time.hpp"
 #include "coordinator/plan/finding.hpp"
 
@@ -20,10 +21,6 @@ namespace {
 std::string effective_setting(const TopicDescription& topic, const std::string& key) {
     const auto found = topic.in_force.find(key);
     return found == topic.in_force.end() ? "" : found->second;
-}
-
-bool is_tiered(const TopicDescription& topic) {
-    return to_lower(effective_setting(topic, "remote.storage.enable")) == "true";
 }
 
 Result<TopicDescription> describe_truncatable(TopicClient& client, const AdminRequest& request) {
@@ -97,7 +94,8 @@ std::string when_space_returns(AskedBrokers& brokers, const TopicDescription& to
     if (is_tiered(topic)) {
         return "This topic uses tiered storage, so deleting its oldest records may free only "
                "remote storage. To free the brokers' disks without losing records, lower "
-               "local.retention.ms or local.retention.bytes.";
+               "local.retention.ms or local.retention.bytes, which works only while uploads "
+               "succeed.";
     }
     const auto interval = retention_check_interval(brokers, topic.topic.partitions.front().leader);
     const auto delay = parse_integer(effective_setting(topic, "file.delete.delay.ms"));

@@ -135,6 +135,8 @@ CommandSpec upgrade_finalize_spec() {
     options.push_back({.name = "eligible-leaders",
                        .value = flag(),
                        .help = "Also enable eligible leader replicas (KIP-966)"});
+    auto codes = upgrade_codes();
+    codes.front() = {0, "the upgrade is finalized; if the command does not wait, that has started"};
     return {
         .path = "upgrade finalize",
         .run = run_upgrade_finalize,
@@ -149,7 +151,7 @@ CommandSpec upgrade_finalize_spec() {
         .operation = kUpgradeOperation,
         .confirms = kDoNotAsk,
         .examples = {{"ballast upgrade finalize --wait", "Finalize the upgrade"}},
-        .exit_codes = upgrade_codes()};
+        .exit_codes = std::move(codes)};
 }
 
 CommandSpec upgrade_revert_spec() {

@@ -287,8 +287,8 @@ CommandSpec user_delete_spec() {
         .summary = "Delete a user and its credentials",
         .text =
             "The command deletes the user's SCRAM credentials from Kafka and its files from the "
-            "coordinator and this host. A certificate cannot be revoked, so also remove the user's "
-            "ACLs.",
+            "coordinator and this host. A certificate cannot be revoked, so also keep a deny ACL "
+            "for the user until it expires.",
         .arguments = {one_user()},
         .options = {result_output()},
         .confirms = kDoNotAsk,

@@ -32,6 +32,12 @@ TEST_F(DeclaredGroups, ASettingIsAppliedSetBackAndRemovedWithItsLine) {
     EXPECT_EQ(own(), (document::TextMap{{kLimit, "7"}}));
 }
 
+TEST_F(DeclaredGroups, SettingsComeBeforeTheTopicThatLetsAConsumerStart) {
+    EXPECT_THAT(declare("topics: [{name: t, partitions: 1, replicas: 1}]\n"
+                        "groups: [{name: g, config: {share.auto.offset.reset: earliest}}]"),
+                ElementsAre(HasSubstr("group g"), HasSubstr("topic t")));
+}
+
 TEST_F(DeclaredGroups, SkippingRecordsNeedsAMarkThatCountsOnce) {
     const std::string entry = "config: {share.delivery.count.limit: 2}";
     EXPECT_THAT(declare_group(entry), IsEmpty());

@@ -37,6 +37,11 @@ TEST(Guard, ReadsValuesAsKafkaDoesAndDistrustsTheRest) {
     }
 }
 
+TEST(Guard, NamesTheLocalRetentionOfATieredTopic) {
+    const TopicChange change{.settings = {{"retention.ms", "-1", "1000"}}, .is_tiered = true};
+    EXPECT_THAT(effects_of(change).at(0).message, testing::EndsWith("lower local.retention.ms"));
+}
+
 TEST(Guard, BindsAConsentToTheTopicAndTheReplacedValue) {
     const TopicChange change{.topic = "a", .id = {{1}}, .settings = {{"retention.ms", "9", "1"}}};
     const Consent consent{.effects = {effects_of(change).at(0).id()}};

@@ -383,6 +383,26 @@ TEST_F(Roll, HaltsAtItsDeadlineAndNamesTheBrokerThatNeverLearnsTheTopics) {
     EXPECT_EQ(cluster.restarted.size(), 1U);
 }
 
+TEST_F(Roll, WaitsForTheIndexOfTieredStorageAndHaltsIfItNeverLoads) {
+    begin({.work = {.options = {.role = RollRole::kafka, .nodes = {}, .max_parallel = 1}}});
+    while (cluster.restarted.empty()) {
+        tick();
+    }
+    const auto state_after = [&](const char* severity) {
+        cluster.nodes.at(cluster.restarted.front()).symptoms =
+            std::make_shared<agent_api::Symptoms>(agent_api::Symptoms{
+                .found = {{.code = agent_api::kRemoteIndexLoading, .severity = severity}}});
+        for (int second = 0; second < 950; ++second) {
+            tick();
+        }
+        return book.worker()->state;
+    };
+    EXPECT_EQ(state_after("info"), OperationState::running);
+    EXPECT_EQ(state_after("warning"), OperationState::halted);
+    EXPECT_THAT(book.worker()->message, HasSubstr("index of tiered storage"));
+    EXPECT_EQ(cluster.restarted.size(), 1U);
+}
+
 TEST_F(Roll, PausesAndCancelsWithoutLeavingANodeDown) {
     begin({.work = {.options = {.role = RollRole::kafka, .nodes = {}, .max_parallel = 1}}});
     while (cluster.restarted.empty()) {

@@ -103,8 +103,8 @@ std::vector<CountsByTopic> elections_of_return(int steps, int succeeding) {
 TEST(Handover, NoLeaderReturnsToABrokerThatLoadsTheIndexOfTieredStorage) {
     auto view = view_of_mixed_traffic(1);
     auto& broker = *std::ranges::find(view.nodes, "kafka-0", &NodeView::name);
-    broker.symptoms = std::make_shared<agent_api::Symptoms>(
-        agent_api::Symptoms{.found = {{.code = agent_api::kRemoteIndexLoading}}});
+    broker.symptoms = std::make_shared<agent_api::Symptoms>(agent_api::Symptoms{
+        .found = {{.code = agent_api::kRemoteIndexLoading, .severity = "info"}}});
     Attention attention;
     const auto elects_a_minute_later = [&] {
         view.kafka.taken = view.now += std::chrono::seconds{59};

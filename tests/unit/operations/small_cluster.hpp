@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "common/agent_api/symptoms.hpp"
 #include "coordinator/operations/advance.hpp"
 #include "tests/unit/plan/clusters.hpp"
 
@@ -38,6 +39,7 @@ class SmallCluster {
         std::string refusal_code = "ON_HOLD";
         std::string next_start_held;  // as its agent tells
         std::optional<bool> topics_known;
+        std::shared_ptr<const agent_api::Symptoms> symptoms;
         bool deaf = false;                            // to them
         int agent_life = 1;                           // its number
         int agent_starts_in = 0;                      // seconds until the new one is heard
@@ -98,6 +100,7 @@ class SmallCluster {
             }
             seen.next_start_held = one.next_start_held;
             seen.topics_known = one.topics_known;
+            seen.symptoms = one.symptoms;
             if (one.starts_in > 0) {
                 take_down(view, name);
                 seen.state = one.down_as;

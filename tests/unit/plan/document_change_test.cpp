@@ -155,6 +155,13 @@ TEST(DocumentChange, MarksEarlierDeletionOfOffsetsAndCompactedRecords) {
     EXPECT_TRUE(compare_documents({}, unresolved, {}).may_lose());
 }
 
+TEST(DocumentChange, MarksTheEndOfTieredStorage) {
+    document::Document on;
+    on.kafka.config["remote.log.storage.system.enable"] = "true";
+    EXPECT_TRUE(compare_documents(on, {}, {}).may_lose());
+    EXPECT_FALSE(compare_documents({}, on, {}).may_lose());
+}
+
 // `ballast up` makes such a change on a stopped cluster.
 TEST(DocumentChange, MarksTheRiskOfAChangeThatARunningClusterRefuses) {
     const std::string kraft = "kafka: {version: 4.4.0}\nzookeeper: {replicas: 0}\n";

@@ -45,6 +45,13 @@ TEST(CorruptIndex, ThatKafkaMadeAnewIsToldAsSuch) {
     }
 }
 
+TEST(CorruptIndex, OfAPartitionThatIsBeingDeletedIsNoFinding) {
+    EXPECT_FALSE(
+        find_in_log({.level = LogLevel::error,
+                     .message = "Could not find offset index file corresponding to log file "
+                                "/data/a-1.c809-delete/00000000000000010001.log, recovering"}));
+}
+
 TEST(CorruptIndex, WhoseSegmentHasTheSameOffsetsTwiceIsHeld) {
     const auto verdict =
         explain_exit(test::ended(Role::kafka, 1, "broker_overlapping_offsets.log"));

@@ -10,13 +10,35 @@ using namespace std::chrono_literals;
 constexpr const char* kNotified =
     "Received leadership notifications with leader partitions [] and follower partitions [x:a-0]";
 
-TEST(RemoteStorage, LoadsItsIndexOnceAndForALimitedTime) {
+constexpr const char* kConfigured = "Successfully configured topic-based RLMM with config: x";
+constexpr const char* kConnected = "Initialized topic-based RLMM resources successfully";
+
+TEST(RemoteStorage, IsLoadingUntilItHasConnectedEvenWithoutATieredTopic) {
+    RemoteStorageHistory history;
+    history.add_log_message(kConfigured, {});
+    EXPECT_TRUE(history.loading({}));
+    history.add_log_message(kConnected, {});
+    EXPECT_FALSE(history.loading({}));
+    history.add_log_message(kNotified, {});
+    EXPECT_TRUE(history.loading({}));
+    history.add_log_message("Updating assignments for partitions added: [] and removed: [x]", {});
+    EXPECT_FALSE(history.loading({}));
+}
+
+TEST(RemoteStorage, OfAnAdoptedJvmIsNotLoadingAfterALeaderChange) {
+    RemoteStorageHistory history;
+    history.add_log_message(kNotified, {});
+    EXPECT_FALSE(history.loading({}));
+}
+
+TEST(RemoteStorage, LoadsItsIndexOnceAndWarnsIfThatLasts) {
     const SteadyTime start{};
     RemoteStorageHistory history;
-    EXPECT_FALSE(history.loading(start));
-    history.add_log_message(kNotified, start);
-    EXPECT_TRUE(history.loading(start + 9min));
-    EXPECT_FALSE(history.loading(start + 11min));
+    for (const auto* const line : {kConfigured, kNotified, kConnected}) {
+        history.add_log_message(line, start);
+    }
+    EXPECT_EQ(history.loading(start + 9min).value().severity, "info");
+    EXPECT_EQ(history.loading(start + 11min).value().severity, "warning");
     history.add_log_message(
         "Initialized for all the 4 assigned user-partitions mapped to the 2 meta-partitions in 9 "
         "ms",
