@@ -1,0 +1,79 @@
+// The coordinator of commit ab3e404b (0.3.0) wrote the objects in stored/charted/, in a real
+// Kubernetes, while an upgrade added the pool `old` with one broker.
+#include <gmock/gmock.h>
+
+#include "common/base/files.hpp"
+#include "common/base/json.hpp"
+#include "common/net/run_here.hpp"
+#include "coordinator/admin/declared/applied_record.hpp"
+#include "coordinator/inventory/inventory_json.hpp"
+#include "coordinator/platform/kubernetes/birth_mark.hpp"
+#include "coordinator/platform/kubernetes/cluster_secrets.hpp"
+#include "coordinator/platform/kubernetes/config_map_inventories.hpp"
+#include "coordinator/platform/kubernetes/config_map_journal.hpp"
+#include "coordinator/platform/kubernetes/new_objects.hpp"
+#include "tests/unit/cli_cluster/temporary_folder.hpp"
+#include "tests/unit/platform/fake_kubernetes.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+class ReleasedObjects : public testing::Test {
+  protected:
+    Json::Value put(const std::string& resource, const std::string& name) {
+        const auto file = std::filesystem::path(BALLAST_CHARTED) / (name + ".json");
+        auto object = parse_json(read_file(file).value()).value();
+        server_.put(resource + "/" + name, object);
+        return object;
+    }
+
+    ballast::test::FakeKubernetes server_;
+    BirthMark mark_ = read_birth_mark(put("configmaps", "demo-born")).value();
+};
+
+TEST_F(ReleasedObjects, TheMarkHasThePoolAndTheOldestKafka) {
+    EXPECT_EQ(pods_of(mark_, {Role::kafka, "old"}), 1);
+    EXPECT_EQ(mark_.claims.size(), 4U);
+    EXPECT_EQ(mark_.oldest_kafka, "4.4");
+}
+
+TEST_F(ReleasedObjects, TheCopiesRestoreThePoolAndItsService) {
+    put("services", "demo-coordinator");
+    put("configmaps", "demo-new-objects");
+    const std::map<std::string, Json::Value> pods;
+    EXPECT_THAT(
+        run_here(guard_new_objects(server_.api(), {mark_.files, pods, {}})).value(),
+        testing::ElementsAre("statefulsets/demo-kafka-old", "services/demo-kafka-external-10"));
+    EXPECT_EQ(server_.object("statefulsets/demo-kafka-old")["spec"]["replicas"], 1);
+}
+
+TEST_F(ReleasedObjects, TheJournalExportAndDeclarationsAreRead) {
+    put("configmaps", "demo-operations");
+    put("configmaps", "demo-inventories");
+    const auto api = server_.api();
+    std::atomic<bool> is_replaced = false;
+    EXPECT_EQ(make_config_map_journal(api, "demo", is_replaced)->load().value().operations.size(),
+              2U);
+    const auto exported = parse_inventory(kept_inventory(api, "demo", "rebalance-2").value());
+    EXPECT_EQ(exported.value().topics.at("orders").partitions, 3);
+    const auto applied = read_config_map_record(api, "demo", Record::applied_declarations);
+    EXPECT_TRUE(parse_applied_record(applied.value()).value().objects.topics.contains("orders"));
+}
+
+TEST_F(ReleasedObjects, TheSecretsKeepTheCaAndThePasswords) {
+    for (const auto* const name : {"demo-ca", "demo-nodes", "demo-user-credentials"}) {
+        put("secrets", name);
+    }
+    const std::map<std::string, std::string> files{
+        {"pki/ca.key", server_.secret("demo-ca", "ca.key")},
+        {"pki/replication.password", server_.secret("demo-nodes", "replication.password")},
+        {"users/billing/password", server_.secret("demo-user-credentials", "billing_password")}};
+    const ballast::test::TemporaryFolder root;
+    ASSERT_TRUE(SecretStore({root.path()}).synchronize(server_.api(), mark_.files.nodes));
+    for (const auto& [file, text] : files) {
+        EXPECT_EQ(read_file(root.path() / file).value(), text) << file;
+    }
+}
+
+}  // namespace
+}  // namespace ballast::coordinator
