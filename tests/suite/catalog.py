@@ -81,6 +81,6 @@ def targets_of(tests, tree):
     known = {line.partition(":")[0] for line in listed.splitlines()}
     targets = {test.program for test in tests if f"bin/{test.program}" in known}
     # CMake knows which programs a unit test starts, but not which ones a script starts.
-    if any(test.uses_jvms or test.name.startswith("charts.") for test in tests):
+    if any(test.uses_jvms or test.matches(["charts.*", "@script"]) for test in tests):
         targets |= {"ballast", "ballast-agent", "ballast-init", "ballast-coordinator"}
     return sorted(targets)

@@ -75,7 +75,8 @@ def includes_of(directory):
 
 
 def is_sanitized(test):
-    return bool(test.labels & {"unit", "fuzz"})
+    """A script has no program that could be built with sanitizers."""
+    return bool(test.labels & {"unit", "fuzz"}) and "script" not in test.labels
 
 
 def coverage(tests, files, areas):

@@ -87,6 +87,7 @@ CATALOG = [catalog.Test("plan_test", {"unit"}, 1, "tests/unit/plan"),
            catalog.Test("roll_test", SLOW, 100, "tests/integration"),
            catalog.Test("roll_test.long", SLOW, 2000, "tests/integration"),
            catalog.Test("apply_test", SLOW, 120, "tests/integration"),
+           catalog.Test("requests_test", {"unit", "script"}, 5, "tests/unit/jmx"),
            catalog.Test("page_test", SLOW, 150, "tests/integration"),
            catalog.Test("kubernetes.api", {"kubernetes", "slow"}, 200, "tests/k8s")]
 AREAS = [(["coordinator/plan"], ["roll_test*", "apply_test"]), (["coordinator/web"], ["page_test"])]

@@ -7,7 +7,7 @@ if(NOT BALLAST_SANITIZE)
   foreach(name requests shared_flags)
     add_test(NAME golden_${name}_test
       COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py $<TARGET_FILE:ballast>)
-    set_tests_properties(golden_${name}_test PROPERTIES LABELS unit TIMEOUT 600)
+    set_tests_properties(golden_${name}_test PROPERTIES LABELS "unit;script" TIMEOUT 600)
   endforeach()
   add_dependencies(golden_test ballast)
 endif()
