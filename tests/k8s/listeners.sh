@@ -80,7 +80,8 @@ start_partner() {
   ballast topic create "$1" --partitions 8 --replication-factor 3 >/dev/null
   rm -f "$work/stop"
   while [ ! -e "$work/stop" ] && [ -d "$work" ]; do
-    seq 50 | sed 's/$/:x/' | kcat_as partner -q -P -K : -t "$1" -X message.timeout.ms=30000 && echo sent || echo failed
+    seq 50 | sed 's/$/:x/' | kcat_as partner -q -P -K : -t "$1" -X message.timeout.ms=30000 && echo sent ||
+      echo "failed at $(date +%T)"
     sleep 0.5
   done >"$work/partner" 2>&1 &
   partner=$!
@@ -93,7 +94,7 @@ partner_lost_nothing() { # TOPIC
   wait "$partner"
   sent=$(($(grep -c '^sent$' "$work/partner") * 50))
   say "        $sent records through HAProxy" >&3
-  lacks failed grep -x 'sent\|failed' "$work/partner" && prints "^$sent\$" eval "kcat_as partner -q -C -e -t $1 | wc -l"
+  ! grep -B 3 '^failed at' "$work/partner" && prints "^$sent\$" eval "kcat_as partner -q -C -e -t $1 | wc -l"
 }
 
 presents_public_certificate() {
