@@ -8,9 +8,11 @@
 
 #include "agent/config/listener_security.hpp"
 #include "agent/config/zookeeper_security.hpp"
+#include "agent/extensions/extensions.hpp"
 #include "common/base/bytes.hpp"
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
+#include "common/document/listeners.hpp"
 #include "common/document/pools.hpp"
 #include "common/document/role_settings.hpp"
 #include "common/jvm_options/shell_words.hpp"
@@ -124,6 +126,7 @@ class CommandBuilder {
         add("-Dlog4j.configuration=" + file_url(in_.paths.config / "log4j.properties"));
         add("-Dkafka.logs.dir=" + in_.paths.log.string());
         add_security();
+        add_scram_correction();
         // A ':' would make two archives of it, and of two the JVM refuses to start.
         if (!in_.archive.empty() && !in_.archive.native().contains(':')) {
             add("-XX:SharedArchiveFile=" + in_.archive.string());
@@ -261,6 +264,21 @@ class CommandBuilder {
         }
         if (!security.oauth_keys.empty()) {  // Kafka 3.9.1 asks no other (CVE-2025-27817)
             add("-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=" + security.oauth_keys);
+        }
+    }
+
+    // agent/extensions/KeepScramUsers.java. The JVM creates no CDS archive beside a Java agent, and
+    // takes a '=' for the end of its path.
+    void add_scram_correction() {
+        const auto jar = (in_.paths.secrets / kExtensions / kKeepScramUsersJar).string();
+        const auto checks_scram_users = [&](const char* authentication) {
+            return document::any_listener_accepts(in_.document->kafka, authentication);
+        };
+        if (runs_kafka(in_.identity->role) && in_.identity->quorum.is_used() &&
+            in_.more_options.empty() && !jar.contains('=') &&
+            std::ranges::any_of(std::array{"scram-sha-256", "scram-sha-512", "plain"},
+                                checks_scram_users)) {
+            add("-javaagent:" + jar);
         }
     }
 

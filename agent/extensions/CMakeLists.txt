@@ -6,3 +6,4 @@ foreach(class ClientGate GatedPrincipalBuilder
 endforeach()
 ballast_embed(ballast_agent_extensions kShutdownWithoutQuorum classes/shutdown-without-quorum.jar
   ballast::agent::embedded)
+ballast_embed(ballast_agent_extensions kKeepScramUsers classes/keep-scram-users.jar ballast::agent::embedded)

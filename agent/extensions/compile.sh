@@ -9,9 +9,14 @@ java -XX:TieredStopAtLevel=1 -m jdk.compiler/com.sun.tools.javac.Main -source 8 
   -d "$output" "$here"/*.java
 
 # A Java agent must be a jar. Its fixed date and its own manifest make it reproducible.
+pack() { # JAR ATTRIBUTE CLASS
+  mkdir -p META-INF
+  echo "$2: ballast.$3" >META-INF/MANIFEST.MF
+  java -m jdk.jartool/sun.tools.jar.Main --create --file "$1" --no-manifest \
+    --no-compress --date 2000-01-01T00:00:00Z META-INF/MANIFEST.MF "ballast/$3.class"
+  rm -r META-INF "ballast/$3.class"
+}
+
 cd "$output"
-mkdir -p META-INF
-echo 'Agent-Class: ballast.ShutdownWithoutQuorum' >META-INF/MANIFEST.MF
-java -m jdk.jartool/sun.tools.jar.Main --create --file shutdown-without-quorum.jar --no-manifest \
-  --no-compress --date 2000-01-01T00:00:00Z META-INF/MANIFEST.MF ballast/ShutdownWithoutQuorum.class
-rm -r META-INF ballast/ShutdownWithoutQuorum.class
+pack shutdown-without-quorum.jar Agent-Class ShutdownWithoutQuorum
+pack keep-scram-users.jar Premain-Class KeepScramUsers

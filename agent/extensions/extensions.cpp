@@ -16,6 +16,7 @@ extern const std::string_view kRotatedPasswordCheck;
 extern const std::string_view kScramCredentials;
 extern const std::string_view kReloadingSslEngineFactory;
 extern const std::string_view kShutdownWithoutQuorum;
+extern const std::string_view kKeepScramUsers;
 }  // namespace embedded
 
 Result<void> write_extensions(const std::filesystem::path& folder) {
@@ -31,7 +32,7 @@ Result<void> write_extensions(const std::filesystem::path& folder) {
           std::pair{"ReloadingSslEngineFactory.class", embedded::kReloadingSslEngineFactory}}) {
         TRY_VOID(write_file_durably(package / name, content, kPrivateFile));
     }
-    return {};
+    return write_file_durably(folder / kKeepScramUsersJar, embedded::kKeepScramUsers, kPrivateFile);
 }
 
 std::string_view shutdown_without_quorum_jar() {

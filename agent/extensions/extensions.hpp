@@ -8,8 +8,10 @@
 
 namespace ballast::agent {
 
-// Writes the classes that Kafka's settings name below `folder`, which is then an entry of the class
-// path. Errors: io.
+constexpr const char* kKeepScramUsersJar = "keep-scram-users.jar";
+
+// Writes kKeepScramUsersJar and the classes that Kafka's settings name below `folder`, which is
+// then an entry of the class path. Errors: io.
 Result<void> write_extensions(const std::filesystem::path& folder);
 
 std::string_view shutdown_without_quorum_jar();

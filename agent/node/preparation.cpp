@@ -13,6 +13,7 @@
 #include "agent/config/memory_limit.hpp"
 #include "agent/config/zookeeper_config.hpp"
 #include "agent/config/zookeeper_security.hpp"
+#include "agent/extensions/extensions.hpp"
 #include "agent/facts/full_disk.hpp"
 #include "agent/node/accepted_document.hpp"
 #include "agent/node/chosen_java.hpp"
@@ -256,6 +257,9 @@ Result<Prepared> jvm_of_last_start(const PreparationInputs& inputs) {
     const auto paths = paths_of(inputs.folders, inputs.identity);
     TRY(auto planned, plan_start(inputs));
     const auto data = data_folders(planned.document, inputs.identity, paths);
+    // An older agent may have made the last start, and not have written all that the command names.
+    TRY_VOID(make_secrets_folder(paths.secrets));
+    TRY_VOID(write_extensions(paths.secrets / kExtensions));
     return Prepared{.argv = std::move(planned.command.argv),
                     .environment = jvm_environment(inputs.environment, data),
                     .working_directory = paths.log.string()};

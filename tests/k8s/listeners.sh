@@ -143,6 +143,8 @@ own_addresses() {
   check "a broker without an address is refused" fails_with 'broker 3 has no address' with_listeners 3 --set kafka.replicas=4
   check "with its entry, it is added" with_listeners 4
   check "and advertises that address" prints 'delta.kafka.test:8443' kcat_as partner -L
+  # It replays the creation and the deletion of the user `mirror` at once (KeepScramUsers.java).
+  check "where the users can log in" says 'from broker 3' kcat_as partner -L -b delta.kafka.test:8443
   check "it leaves together with its entry" with_listeners 3
   check "and then its Service" says NotFound kube get service demo-kafka-outside-3
   check "no other broker has restarted" test "$before" = "$(jvms)"

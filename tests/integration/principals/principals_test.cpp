@@ -306,6 +306,16 @@ TEST(PrincipalsOnControllers, ServeARenewedCertificateBeforeKafka43) {
     EXPECT_TRUE(cluster.create_topic("after"));
 }
 
+// Without the Java agent, Kafka loses all users if the deleted one comes first in its hash map.
+TEST(PrincipalsClassFiles, KeepTheOtherUsersWhenANodeReplaysADeletion) {
+    const std::filesystem::path sources = EXTENSIONS_DIR;
+    const auto replayed = run_command(
+        {"java", "-javaagent:" + (sources / "classes/keep-scram-users.jar").string(), "-cp",
+         std::filesystem::path(kafka_home()) / "libs/*",
+         sources / "../../tests/integration/principals/ReplayDeletedUser.java", "a", "b", "c"});
+    EXPECT_EQ(replayed.out, "[b, c]\n[a, c]\n[a, b]\n") << replayed.err;
+}
+
 TEST(PrincipalsClassFiles, AreCompiledFromTheirSources) {
     const std::filesystem::path sources = EXTENSIONS_DIR;
     const auto made = run_command({"mktemp", "-d"});

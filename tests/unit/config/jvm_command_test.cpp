@@ -63,6 +63,30 @@ TEST_F(JvmCommand, OfAZooKeeperServer) {
     test::expect_golden(lines, document_, "jvm.zookeeper.txt");
 }
 
+TEST_F(JvmCommand, KeepsScramUsersOnKraftNodesOfAClusterWithPasswords) {
+    const auto has_agent = [&] {
+        return join(built().argv, "\n").contains("/classes/keep-scram-users.jar");
+    };
+    broker_.quorum.cluster_id = "bmV2ZXItYS1mYWxzZS15ZQ";
+    EXPECT_FALSE(has_agent());
+    for (const auto role : {Role::controller, Role::kafka}) {
+        broker_.role = role;
+        for (const auto* const login : {"scram-sha-256", "scram-sha-512", "plain"}) {
+            document_.kafka.listeners = {{.name = "x",
+                                          .port = 9095,
+                                          .type = "internal",
+                                          .advertised = {},
+                                          .authentication = login}};
+            EXPECT_TRUE(has_agent()) << login;
+        }
+    }
+    in_.more_options = {"-XX:ArchiveClassesAtExit=a.jsa"};
+    EXPECT_FALSE(has_agent()) << "the JVM would refuse to create the archive";
+    in_.more_options = {};
+    broker_.quorum = {};
+    EXPECT_FALSE(has_agent()) << "ZooKeeper keeps the users";
+}
+
 // Of two the JVM takes the last.
 TEST_F(JvmCommand, ForgetsAddressesSoonUnlessToldOtherwise) {
     const std::string theirs = "-Dsun.net.inetaddr.ttl=60";
