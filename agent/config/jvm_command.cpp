@@ -271,13 +271,12 @@ class CommandBuilder {
     // takes a '=' for the end of its path.
     void add_scram_correction() {
         const auto jar = (in_.paths.secrets / kExtensions / kKeepScramUsersJar).string();
-        const auto checks_scram_users = [&](const char* authentication) {
-            return document::any_listener_accepts(in_.document->kafka, authentication);
+        const auto accepts_passwords = [](const document::Listener& listener) {
+            return std::ranges::any_of(by_authentication(listener), document::uses_password);
         };
         if (runs_kafka(in_.identity->role) && in_.identity->quorum.is_used() &&
             in_.more_options.empty() && !jar.contains('=') &&
-            std::ranges::any_of(std::array{"scram-sha-256", "scram-sha-512", "plain"},
-                                checks_scram_users)) {
+            std::ranges::any_of(in_.document->kafka.listeners, accepts_passwords)) {
             add("-javaagent:" + jar);
         }
     }
