@@ -12,7 +12,6 @@
 #include "common/base/bytes.hpp"
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
-#include "common/document/listeners.hpp"
 #include "common/document/pools.hpp"
 #include "common/document/role_settings.hpp"
 #include "common/jvm_options/shell_words.hpp"
@@ -267,16 +266,12 @@ class CommandBuilder {
         }
     }
 
-    // agent/extensions/KeepScramUsers.java. The JVM creates no CDS archive beside a Java agent, and
-    // takes a '=' for the end of its path.
+    // agent/extensions/KeepScramUsers.java. Users can exist while no listener accepts them. The JVM
+    // creates no CDS archive beside a Java agent, and takes a '=' for the end of its path.
     void add_scram_correction() {
         const auto jar = (in_.paths.secrets / kExtensions / kKeepScramUsersJar).string();
-        const auto accepts_passwords = [](const document::Listener& listener) {
-            return std::ranges::any_of(by_authentication(listener), document::uses_password);
-        };
         if (runs_kafka(in_.identity->role) && in_.identity->quorum.is_used() &&
-            in_.more_options.empty() && !jar.contains('=') &&
-            std::ranges::any_of(in_.document->kafka.listeners, accepts_passwords)) {
+            in_.can_load_agents && in_.more_options.empty() && !jar.contains('=')) {
             add("-javaagent:" + jar);
         }
     }

@@ -23,6 +23,7 @@ struct JvmInputs {
     std::map<std::string, std::string> environment;  // KAFKA_OPTS and the like are looked up here
     std::filesystem::path archive;                   // class-data archive; empty: none
     std::vector<std::string> more_options;           // before the main class
+    bool can_load_agents = true;                     // the Java has the module java.instrument
 };
 
 struct JvmCommandLine {

@@ -41,6 +41,7 @@ public final class KeepScramUsers implements ClassFileTransformer {
         }
         final int at = find(bytes, 0);
         if (at < 0 || find(bytes, at + 1) >= 0) {
+            System.err.println("This Kafka has other code in " + TARGET + ", so Ballast does not correct it.");
             return null;
         }
         final byte[] corrected = bytes.clone();

@@ -36,4 +36,11 @@ JavaVersion read_java_version(const std::filesystem::path& java_home) {
     return {};
 }
 
+bool can_load_agents(const std::filesystem::path& java_home) {
+    const auto text = read_file(java_home / "release", 64U << 10U).value_or("");
+    return std::ranges::none_of(split(text, '\n'), [](std::string_view line) {
+        return line.starts_with("MODULES=") && !line.contains("java.instrument");
+    });
+}
+
 }  // namespace ballast::agent

@@ -14,4 +14,8 @@ struct JavaVersion {
 // JAVA_VERSION of HOME/release.
 JavaVersion read_java_version(const std::filesystem::path& java_home);
 
+// False only if HOME/release lists the modules, and java.instrument is not among them. Such a JVM
+// does not start with -javaagent.
+bool can_load_agents(const std::filesystem::path& java_home);
+
 }  // namespace ballast::agent

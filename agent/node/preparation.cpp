@@ -15,6 +15,7 @@
 #include "agent/config/zookeeper_security.hpp"
 #include "agent/extensions/extensions.hpp"
 #include "agent/facts/full_disk.hpp"
+#include "agent/facts/java_version.hpp"
 #include "agent/node/accepted_document.hpp"
 #include "agent/node/chosen_java.hpp"
 #include "agent/node/controller_retirement.hpp"
@@ -158,7 +159,8 @@ Result<PlannedStart> plan_start(PreparationInputs inputs) {
                            .processors = static_cast<int>(std::thread::hardware_concurrency()),
                            .environment = inputs.environment,
                            .archive = fitting_archive(inputs, jars),
-                           .more_options = inputs.more_options});
+                           .more_options = inputs.more_options,
+                           .can_load_agents = can_load_agents(inputs.identity.java_home)});
     if (!command) {
         return fail(ErrorKind::refused, command.error().message, "BAD_OPTIONS");
     }

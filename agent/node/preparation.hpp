@@ -47,7 +47,7 @@ Result<Prepared> prepare_start(const PreparationInputs& inputs);
 // As far as that can be told without changing anything: with document, Java and options.
 Result<void> check_start(const PreparationInputs& inputs);
 // The command line, environment and working directory for a JVM that uses the files of the last
-// start as they are. Changes nothing. Errors: as check_start().
+// start as they are. It writes only Ballast's Java classes. Errors: as prepare_start().
 Result<Prepared> jvm_of_last_start(const PreparationInputs& inputs);
 
 // With these arguments on top of its server.properties, a combined node runs only its controller.

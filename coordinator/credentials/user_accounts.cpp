@@ -223,6 +223,17 @@ Result<std::string> UserAccounts::remove(const std::string& name) {
             return std::unexpected(left_unfinished(std::move(done).error(), "delete", name));
         }
     }
+    const auto left = issuer_.mechanisms(name);
+    if (!left) {
+        return std::unexpected(left_unfinished(left.error(), "delete", name));
+    }
+    if (!left->empty()) {
+        return fail(ErrorKind::refused,
+                    fmt::format("a broker still accepts the password of user {0}; run `ballast "
+                                "user delete {0}` again. If that fails too, the active controller "
+                                "may have lost the user: run `ballast user rotate {0}` first",
+                                name));
+    }
     auto text = fmt::format("user {} is deleted", name);
     if (has_folder) {
         const auto folder = users_ / name;

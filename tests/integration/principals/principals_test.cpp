@@ -309,11 +309,13 @@ TEST(PrincipalsOnControllers, ServeARenewedCertificateBeforeKafka43) {
 // Without the Java agent, Kafka loses all users if the deleted one comes first in its hash map.
 TEST(PrincipalsClassFiles, KeepTheOtherUsersWhenANodeReplaysADeletion) {
     const std::filesystem::path sources = EXTENSIONS_DIR;
-    const auto replayed = run_command(
-        {"java", "-javaagent:" + (sources / "classes/keep-scram-users.jar").string(), "-cp",
-         std::filesystem::path(kafka_home()) / "libs/*",
-         sources / "../../tests/integration/principals/ReplayDeletedUser.java", "a", "b", "c"});
-    EXPECT_EQ(replayed.out, "[b, c]\n[a, c]\n[a, b]\n") << replayed.err;
+    for (const auto* const version : {"3.9.2", "4.4.0"}) {
+        const auto replayed = run_command(
+            {"java", "-javaagent:" + (sources / "classes/keep-scram-users.jar").string(), "-cp",
+             kafka_home(version) / "libs/*", PRINCIPALS_TEST_DIR "/ReplayDeletedUser.java", "a",
+             "b", "c"});
+        EXPECT_EQ(replayed.out, "[b, c]\n[a, c]\n[a, b]\n") << version << ": " << replayed.err;
+    }
 }
 
 TEST(PrincipalsClassFiles, AreCompiledFromTheirSources) {

@@ -21,6 +21,7 @@ class FailingUserWorld : public CredentialIssuer, public FileCalls {
     std::map<std::string, std::map<ScramMechanism, std::string>> passwords;
     int fails_at = -1;  // never
     int steps = 0;
+    bool controller_knows_users = true;
     std::function<Result<void>()> on_save = [] { return Result<void>{}; };
 
     Result<std::vector<ScramMechanism>> mechanisms(const std::string& user) override {
@@ -36,11 +37,14 @@ class FailingUserWorld : public CredentialIssuer, public FileCalls {
                               std::string_view password) override {
         TRY_VOID(step());
         passwords[user][mechanism] = password;
+        controller_knows_users = true;
         return step();
     }
     Result<void> delete_password(const std::string& user, ScramMechanism mechanism) override {
         TRY_VOID(step());
-        passwords[user].erase(mechanism);
+        if (controller_knows_users) {
+            passwords[user].erase(mechanism);
+        }
         return step();
     }
     Result<tls::Credentials> issue_certificate(const std::string& /*user*/) override {
@@ -214,7 +218,20 @@ TEST_F(UserAccountChanges, AnInterruptedDeleteIsFinishedByTheNext) {
         EXPECT_TRUE(world_.passwords["ann"].empty());
         EXPECT_FALSE(accounts_.files("ann").folder);
     }
-    EXPECT_EQ(step, 6);
+    EXPECT_EQ(step, 7);
+}
+
+// Such a controller answers that there is no such user, and the brokers keep the password.
+TEST_F(UserAccountChanges, DeleteFailsIfTheControllerHasLostTheUser) {
+    ASSERT_TRUE(accounts_.create("ann"));
+    world_.controller_knows_users = false;
+    const auto removed = accounts_.remove("ann");
+    ASSERT_FALSE(removed);
+    EXPECT_THAT(removed.error().message, testing::HasSubstr("`ballast user rotate ann`"));
+    expect_whole("ann");
+    ASSERT_TRUE(accounts_.rotate("ann"));
+    EXPECT_TRUE(accounts_.remove("ann"));
+    EXPECT_TRUE(world_.passwords["ann"].empty());
 }
 
 // Only what was saved survives, as when the coordinator's pod is replaced.

@@ -63,23 +63,18 @@ TEST_F(JvmCommand, OfAZooKeeperServer) {
     test::expect_golden(lines, document_, "jvm.zookeeper.txt");
 }
 
-TEST_F(JvmCommand, KeepsScramUsersOnKraftNodesOfAClusterWithPasswords) {
+TEST_F(JvmCommand, KeepsScramUsersOnKraftNodes) {
     const auto has_agent = [&] {
         return join(built().argv, "\n").contains("/classes/keep-scram-users.jar");
     };
     broker_.quorum.cluster_id = "bmV2ZXItYS1mYWxzZS15ZQ";
-    EXPECT_FALSE(has_agent());
     for (const auto role : {Role::controller, Role::kafka}) {
         broker_.role = role;
-        for (const auto* const login : {"scram-sha-256", "scram-sha-512", "plain"}) {
-            document_.kafka.listeners = {{.name = "x",
-                                          .port = 9095,
-                                          .type = "internal",
-                                          .advertised = {},
-                                          .authentication = login}};
-            EXPECT_TRUE(has_agent()) << login;
-        }
+        EXPECT_TRUE(has_agent()) << "users can exist without a listener for them";
     }
+    in_.can_load_agents = false;
+    EXPECT_FALSE(has_agent()) << "the JVM would not start";
+    in_.can_load_agents = true;
     in_.more_options = {"-XX:ArchiveClassesAtExit=a.jsa"};
     EXPECT_FALSE(has_agent()) << "the JVM would refuse to create the archive";
     in_.more_options = {};

@@ -28,5 +28,17 @@ TEST(JavaVersion, IsReadFromTheReleaseFile) {
     EXPECT_EQ(read_java_version(home.path()).text, "");
 }
 
+TEST(JavaVersion, CanLoadAgentsUnlessTheModuleIsKnownToBeMissing) {
+    const test::TemporaryFolder home;
+    EXPECT_TRUE(can_load_agents(home.path()));
+    const auto can_load = [&](const std::string& line) {
+        test::put(home.path() / "release", "JAVA_VERSION=\"17.0.15\"\n" + line);
+        return can_load_agents(home.path());
+    };
+    EXPECT_TRUE(can_load(""));
+    EXPECT_TRUE(can_load("MODULES=\"java.base java.instrument java.xml\"\n"));
+    EXPECT_FALSE(can_load("MODULES=\"java.base java.xml\"\n"));
+}
+
 }  // namespace
 }  // namespace ballast::agent
