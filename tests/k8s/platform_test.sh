@@ -27,6 +27,7 @@ else
   first_values=(--set zookeeper.replicas=1)
 fi
 closed_window=(--set "operations.window=$(LC_ALL=C date -u -d '2 days' +%a) 00:00-01:00")
+scheduled='(^|msg=")scheduled: ' # Helm 4 prints the output of a hook as a log message.
 
 install_and_wait() {
   check "helm install --wait succeeds" prints '^STATUS: deployed' helm_waits install "${first_values[@]}"
@@ -124,7 +125,7 @@ refused_values() {
     in_node helm upgrade demo "$chart" --set kafka.replicas=4
   check "shorter retention needs its mark" fails_with 'confirm: \{retention.ms: 1000\}' \
     helm_waits upgrade --set 'topics[0].config.retention\.ms=1000'
-  check "a change that waits for its window succeeds with a note" prints '^scheduled: ' \
+  check "a change that waits for its window succeeds with a note" prints "$scheduled" \
     helm_waits upgrade --set 'kafka.config.num\.io\.threads=9' "${closed_window[@]}"
   check "a rollback without hooks succeeds" in_node helm rollback demo "$revision" --no-hooks --wait
   check "no node's pod was replaced" test "$before" = "$(node_uids)"
@@ -169,7 +170,7 @@ scale_in() {
   check "with a Ready pod" says '^True$' kube get pod demo-kafka-3 \
     -o 'jsonpath={.metadata.deletionTimestamp}{.status.conditions[?(@.type=="Ready")].status}'
   check "and is in sync" settled
-  check "its removal waits for the window" prints '^scheduled: ' helm_waits upgrade "${closed_window[@]}"
+  check "its removal waits for the window" prints "$scheduled" helm_waits upgrade "${closed_window[@]}"
   check "Argo CD would prune nothing" test "" = "$(prunable "${closed_window[@]}")"
   check "a new external client reaches all four" prints '"acked":200' produce_from_outside
   check "without the window, the broker is removed" helm_waits upgrade
