@@ -5,6 +5,7 @@
 #include <array>
 #include <optional>
 #include <set>
+#include <utility>
 
 #include "common/document/migration.hpp"
 #include "coordinator/platform/kubernetes/field_owners.hpp"
@@ -130,6 +131,20 @@ Json::Value reference_to(const Json::Value& service) {
     owner["name"] = name_of(service);
     owner["uid"] = service["metadata"]["uid"];
     return owner;
+}
+
+net::awaitable<Result<Json::Value>> restore_and_keep(KubernetesApi api, KubernetesResource resource,
+                                                     Json::Value copy) {
+    auto& annotations = copy["metadata"]["annotations"];
+    for (const auto& [key, value] : kKeepAnnotations) {
+        if (std::as_const(annotations)[key] == value) {
+            annotations.removeMember(key);
+        }
+    }
+    CO_TRY(auto created, co_await create_from_copy(api, resource, std::move(copy)));
+    // If this fails, keep_needed_objects() repeats it.
+    (void)co_await api.patch(resource, name_of(created), keep_patch(created, true));
+    co_return created;
 }
 
 net::awaitable<Result<std::vector<std::string>>> keep_needed_objects(KubernetesApi api,

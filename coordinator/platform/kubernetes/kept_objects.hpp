@@ -23,6 +23,12 @@ KubernetesResource resource_of_route(const Json::Value& route);
 // An entry of ownerReferences.
 Json::Value reference_to(const Json::Value& service);
 
+// Creates a needed object from its copy, and sets the annotations in a second request, so that the
+// coordinator owns them. A server-side apply without annotations removes those that nobody owns.
+boost::asio::awaitable<Result<Json::Value>> restore_and_keep(KubernetesApi api,
+                                                             KubernetesResource resource,
+                                                             Json::Value copy);
+
 // Marks the StatefulSets and Services that `present` needs. One that it no longer needs is deleted
 // if the chart has dropped it; without `chart`, nothing is. Returns what was deleted.
 boost::asio::awaitable<Result<std::vector<std::string>>> keep_needed_objects(

@@ -214,11 +214,11 @@ class NewObjects {
                 facts_.present.nodes.nodes,
                 [&](const ClusterNode& node) { return set_name(cluster_, set_of(node)) == name; })};
         }
-        CO_TRY(const auto created, co_await create_from_copy(api_, resource, std::move(copy)));
+        CO_TRY(const auto created, co_await restore_and_keep(api_, resource, std::move(copy)));
         restored_.push_back(fmt::format("{}/{}", resource.name, name));
         if (!route.isNull()) {
             route["metadata"]["ownerReferences"][0] = reference_to(created);
-            const auto routed = co_await create_from_copy(api_, resource_of_route(route), route);
+            const auto routed = co_await restore_and_keep(api_, resource_of_route(route), route);
             if (!routed && routed.error().code != kConflict) {
                 co_return std::unexpected(routed.error());
             }

@@ -47,6 +47,27 @@ TEST_F(ReleasedObjects, TheCopiesRestoreThePoolAndItsService) {
     EXPECT_EQ(server_.object("statefulsets/demo-kafka-old")["spec"]["replicas"], 1);
 }
 
+// Annotations that come with the creation belong to nobody once Helm has its fields back.
+TEST_F(ReleasedObjects, ARestoredServiceIsMarkedInARequestOfItsOwn) {
+    const std::string service = "services/demo-kafka-external-10";
+    put("services", "demo-coordinator");
+    put("configmaps", "demo-new-objects");
+    Json::Value created;
+    server_.before = [&](const std::string& call) {
+        if (call == "patch " + service) {
+            created = server_.object(service)["metadata"]["annotations"];
+        }
+        return std::nullopt;
+    };
+    const std::map<std::string, Json::Value> pods;
+    ASSERT_TRUE(run_here(guard_new_objects(server_.api(), {mark_.files, pods, {}})));
+    const auto marked = server_.object(service)["metadata"]["annotations"];
+    EXPECT_EQ(marked["ballast.dev/in-use"], "true");
+    EXPECT_EQ(marked["kustomize.toolkit.fluxcd.io/prune"], "disabled");
+    EXPECT_THAT(created.getMemberNames(), testing::ElementsAre("meta.helm.sh/release-name",
+                                                               "meta.helm.sh/release-namespace"));
+}
+
 TEST_F(ReleasedObjects, TheJournalExportAndDeclarationsAreRead) {
     put("configmaps", "demo-operations");
     put("configmaps", "demo-inventories");
