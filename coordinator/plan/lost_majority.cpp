@@ -10,6 +10,28 @@
 #include "coordinator/plan/evidence.hpp"
 
 namespace ballast::coordinator {
+namespace {
+
+// The others may be down, or run on a new disk that has the log but no vote yet.
+Finding too_few_seek_a_leader(std::vector<std::string> voters,
+                              const std::vector<std::string>& seeking, const std::string& port) {
+    std::erase_if(voters,
+                  [&](const std::string& name) { return std::ranges::count(seeking, name) > 0; });
+    return {.code = kVotersDisconnected,
+            .severity = Severity::critical,
+            .message = fmt::format(
+                "the controller quorum has no majority: {} cannot elect a leader without {}",
+                join(seeking, ", "), join(voters, ", ")),
+            .next_step = fmt::format(
+                "start the controllers that are down, and check that the network allows {} between "
+                "them. If disks were lost or replaced, `ballast quorum recover --dry-run` shows "
+                "whether a majority is left",
+                port),
+            .blocks_restart = true,
+            .nodes = std::move(voters)};
+}
+
+}  // namespace
 
 bool has_controller_role(const NodeView& node) {
     if (node.role != Role::kafka) {
@@ -71,7 +93,7 @@ void add_disconnected_voters(const ClusterView& view, std::vector<Finding>& find
         return;
     }
     const auto& known = view.kafka.quorum.voters;
-    std::size_t voters = 0;
+    std::vector<std::string> voters;
     std::size_t silent = 0;
     std::vector<std::string> running;
     std::vector<std::string> seeking;
@@ -81,7 +103,7 @@ void add_disconnected_voters(const ClusterView& view, std::vector<Finding>& find
             (known.empty() ? !should_vote(view, node) : find_voter(view, node.id) == nullptr)) {
             continue;
         }
-        ++voters;
+        voters.push_back(node.name);
         if (!is_fresh(view, node.heard)) {
             ++silent;
         } else if (!node.incarnation.empty()) {
@@ -93,17 +115,21 @@ void add_disconnected_voters(const ClusterView& view, std::vector<Finding>& find
         }
     }
     // One voter alone may be the only one that is cut off. A silent one may be part of a majority.
-    if (seeking.empty() || 2 * (running.size() - seeking.size() + silent) > voters) {
+    if (seeking.empty() || 2 * (running.size() - seeking.size() + silent) > voters.size()) {
         return;
     }
     const auto where = port == 0 ? "the controller listener's port" : fmt::format("port {}", port);
+    if (2 * seeking.size() <= voters.size()) {
+        findings.push_back(too_few_seek_a_leader(std::move(voters), seeking, where));
+        return;
+    }
     findings.push_back(
         {.code = kVotersDisconnected,
          .severity = Severity::critical,
          .message = fmt::format(
              "the controller quorum has no majority: {} of {} voters are running, "
              "but cannot reach each other; {} keep{} looking for a leader",
-             running.size(), voters, join(seeking, ", "), seeking.size() == 1 ? "s" : ""),
+             running.size(), voters.size(), join(seeking, ", "), seeking.size() == 1 ? "s" : ""),
          .next_step = fmt::format(
              "check that the network, the firewalls and any NetworkPolicy allow {} between {}. If "
              "they do, run `ballast logs {} --since 10m --level WARN` to look for TLS or login "

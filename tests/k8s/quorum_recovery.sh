@@ -14,10 +14,16 @@ count_voters() {
 }
 
 recover_quorum() {
+  local pod
   check "a topic is created" ballast topic create kept --partitions 6 --replication-factor 3
   check "and an ACL" ballast acl allow billing read --topic invoices
   check "records are written" write_numbers
   check "all three nodes are in sync" settled
+  # A JVM outlives its deleted pod by seconds, in which a new disk could fetch the log from the quorum.
+  for pod in demo-kafka-{0,2}; do
+    # shellcheck disable=SC2016  # for the shell in the pod
+    kube exec "$pod" -- sh -c 'kill -STOP "$(pidof java)"'
+  done
   check "two nodes lose their volumes" wipe --force --grace-period=0 -- demo-kafka-{0,2}
   check "health names the command" health_tells 'quorum recover --dry-run'
   check "the dry run chooses the surviving log" prints '^kafka-1 .*chosen' ballast quorum recover --dry-run

@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 
 #include "coordinator/plan/causes.hpp"
+#include "coordinator/plan/lost_majority.hpp"
 #include "coordinator/plan/verdict.hpp"
 #include "tests/unit/plan/sick_nodes.hpp"
 
@@ -126,6 +127,23 @@ TEST(DisconnectedVoters, AreNamedOnceNoMajorityIsLeft) {
     node(view, "kafka-1").incarnation = node(view, "kafka-2").incarnation = "";
     EXPECT_THAT(codes(judge(view).findings),
                 AllOf(Contains("CONTROLLERS_NO_MAJORITY"), Not(Contains("VOTERS_DISCONNECTED"))));
+}
+
+// kafka-0 has fetched the log onto a new disk, but had no vote yet when kafka-2 lost its disk too.
+TEST(DisconnectedVoters, AreNotBlamedOnTheNetworkAloneIfMostDoNotLookForALeader) {
+    auto view = three_voters();
+    view.kafka.quorum.taken = view.now - 1min;
+    view.kafka.controller.reset();
+    give_symptom(node(view, "kafka-1"), {.code = agent_api::kVoterWithoutLeader});
+    node(view, "kafka-2").incarnation.clear();
+    for (const auto* const jvm : {"running", ""}) {
+        node(view, "kafka-0").incarnation = jvm;
+        std::vector<Finding> found;
+        add_disconnected_voters(view, found);
+        ASSERT_EQ(found.size(), 1U);
+        EXPECT_THAT(found[0].message, HasSubstr("without kafka-0, kafka-2"));
+        EXPECT_THAT(found[0].next_step, HasSubstr("quorum recover --dry-run"));
+    }
 }
 
 TEST(DisconnectedVoters, AreNotBlamedForSilentHosts) {
