@@ -58,7 +58,10 @@ class Oldest(Mirroring):
         self.await_problem("dr", "MIRROR_COPY_INCOMPLETE", "lost records on the target")
         self.mirror("cutover", "dr", "--quiet-period", "5s", code=4, says=["last record", "delete the topic"])
         self.ballast("topic", "delete", "events", "--yes")
-        self.mirror("create", "dr")
+        # With ZooKeeper, Kafka refuses the name until it has finished the deletion.
+        bare_kafka.wait_for(
+            "the copy is created again", lambda: "new topic" in self.mirror("create", "dr", code=None), 30
+        )
         self.await_caught_up("dr")
         self.assertEqual((target.total("events"), self.status("dr")["problems"]), ("100", []))
 
