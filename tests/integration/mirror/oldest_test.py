@@ -58,12 +58,19 @@ class Oldest(Mirroring):
         self.await_problem("dr", "MIRROR_COPY_INCOMPLETE", "lost records on the target")
         self.mirror("cutover", "dr", "--quiet-period", "5s", code=4, says=["last record", "delete the topic"])
         self.ballast("topic", "delete", "events", "--yes")
-        # With ZooKeeper, Kafka refuses the name until it has finished the deletion.
-        bare_kafka.wait_for(
-            "the copy is created again", lambda: "new topic" in self.mirror("create", "dr", code=None), 30
-        )
+        bare_kafka.wait_for("the copy is created again", self.create_unless_deleting, 30)
         self.await_caught_up("dr")
         self.assertEqual((target.total("events"), self.status("dr")["problems"]), ("100", []))
+
+    def create_unless_deleting(self):
+        """With ZooKeeper, Kafka refuses the name until it has finished the deletion."""
+        try:
+            self.mirror("create", "dr", says=["new topic"])
+        except AssertionError as failure:
+            if "marked for deletion" not in str(failure):
+                raise
+            return False
+        return True
 
     def check_rebuilt_source(self):
         for process, data in ((1, "data-1"), ("zookeeper", "zookeeper")):
