@@ -14,7 +14,8 @@ namespace {
 
 // The others may be down, or run on a new disk that has the log but no vote yet.
 Finding too_few_seek_a_leader(std::vector<std::string> voters,
-                              const std::vector<std::string>& seeking, const std::string& port) {
+                              const std::vector<std::string>& seeking, const std::string& port,
+                              bool may_recover) {
     std::erase_if(voters,
                   [&](const std::string& name) { return std::ranges::count(seeking, name) > 0; });
     return {.code = kVotersDisconnected,
@@ -23,10 +24,12 @@ Finding too_few_seek_a_leader(std::vector<std::string> voters,
                 "the controller quorum has no majority: {} cannot elect a leader without {}",
                 join(seeking, ", "), join(voters, ", ")),
             .next_step = fmt::format(
-                "start the controllers that are down, and check that the network allows {} between "
-                "them. If disks were lost or replaced, `ballast quorum recover --dry-run` shows "
-                "whether a majority is left",
-                port),
+                "start the controllers that are down, with their own disks, and check that the "
+                "network allows {} between them{}",
+                port,
+                may_recover ? ". If disks were lost or replaced, `ballast quorum recover "
+                              "--dry-run` shows whether a majority is left"
+                            : ""),
             .blocks_restart = true,
             .nodes = std::move(voters)};
 }
@@ -120,7 +123,9 @@ void add_disconnected_voters(const ClusterView& view, std::vector<Finding>& find
     }
     const auto where = port == 0 ? "the controller listener's port" : fmt::format("port {}", port);
     if (2 * seeking.size() <= voters.size()) {
-        findings.push_back(too_few_seek_a_leader(std::move(voters), seeking, where));
+        // The recovery would count a voter that is only cut off as lost.
+        const bool may_recover = silent == 0 && view.zookeeper.empty();
+        findings.push_back(too_few_seek_a_leader(std::move(voters), seeking, where, may_recover));
         return;
     }
     findings.push_back(

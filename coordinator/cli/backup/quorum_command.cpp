@@ -100,7 +100,9 @@ int review_recovery(contract::RecoverQuorum& request, const Json::Value& body, c
     }
     if (read.flag("dry-run")) {
         terminal.write(
-            fmt::format("\nNothing was changed. If those disks are permanently lost, run: {}\n",
+            fmt::format("\nA node that does not answer may only be cut off. No lost node may still "
+                        "be running with its old disk.\nNothing was changed. If those disks are "
+                        "permanently lost, run: {}\n",
                         recovery_command_line(details)));
     } else if (!read.flag("yes") &&
                !terminal.confirm("This cannot be undone, and no lost node may still be "

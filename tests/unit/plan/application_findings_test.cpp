@@ -146,6 +146,20 @@ TEST(DisconnectedVoters, AreNotBlamedOnTheNetworkAloneIfMostDoNotLookForALeader)
     }
 }
 
+// The silent voter may only be cut off, and then a majority of the disks still exists.
+TEST(DisconnectedVoters, DoNotLeadToARecoveryWhileAVoterIsSilent) {
+    auto view = three_voters();
+    view.kafka.quorum.taken = view.now - 1min;
+    view.kafka.controller.reset();
+    node(view, "kafka-0").incarnation.clear();
+    give_symptom(node(view, "kafka-1"), {.code = agent_api::kVoterWithoutLeader});
+    node(view, "kafka-2").heard = view.now - 1min;
+    std::vector<Finding> found;
+    add_disconnected_voters(view, found);
+    ASSERT_EQ(found.size(), 1U);
+    EXPECT_THAT(found[0].next_step, AllOf(HasSubstr("own disks"), Not(HasSubstr("recover"))));
+}
+
 TEST(DisconnectedVoters, AreNotBlamedForSilentHosts) {
     auto view = three_voters();
     view.kafka.quorum.taken = view.now - 1min;
