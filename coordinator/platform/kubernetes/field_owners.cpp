@@ -54,6 +54,10 @@ void record_field_owners(const Json::Value& object, Json::Value& copy) {
     copy["metadata"]["annotations"][kFormerOwners] = to_json(owners);
 }
 
+bool chart_owned_annotation(const Json::Value& copy, const std::string& key) {
+    return copy["metadata"]["annotations"][kFormerOwners].asString().contains("\"f:" + key + "\"");
+}
+
 Json::Value field_owners_patch(const Json::Value& object) {
     const auto& metadata = object["metadata"];
     Json::Value written;

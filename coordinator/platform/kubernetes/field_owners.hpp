@@ -15,6 +15,9 @@ namespace ballast::coordinator {
 // Notes in the copy of an object who owns its fields.
 void record_field_owners(const Json::Value& object, Json::Value& copy);
 
+// Whether the chart had set this annotation of such a copy.
+bool chart_owned_annotation(const Json::Value& copy, const std::string& key);
+
 // Creates an object from such a copy, and returns it.
 boost::asio::awaitable<Result<Json::Value>> create_from_copy(KubernetesApi api,
                                                              KubernetesResource resource,

@@ -137,14 +137,22 @@ net::awaitable<Result<Json::Value>> restore_and_keep(KubernetesApi api, Kubernet
                                                      Json::Value copy) {
     auto& annotations = copy["metadata"]["annotations"];
     for (const auto& [key, value] : kKeepAnnotations) {
-        if (std::as_const(annotations)[key] == value) {
+        if (std::as_const(annotations)[key] == value && !chart_owned_annotation(copy, key)) {
             annotations.removeMember(key);
         }
     }
     CO_TRY(auto created, co_await create_from_copy(api, resource, std::move(copy)));
-    // If this fails, keep_needed_objects() repeats it.
+    // If this fails, keep_needed_objects() or keep_route_with_service() repeats it.
     (void)co_await api.patch(resource, name_of(created), keep_patch(created, true));
     co_return created;
+}
+
+net::awaitable<Result<void>> keep_route_with_service(KubernetesApi api, Json::Value route,
+                                                     Json::Value service) {
+    if (!keep_patch(service, true).isNull() || keep_patch(route, true).isNull()) {
+        co_return Result<void>{};
+    }
+    co_return co_await keep_route(api, std::move(service), true);
 }
 
 net::awaitable<Result<std::vector<std::string>>> keep_needed_objects(KubernetesApi api,

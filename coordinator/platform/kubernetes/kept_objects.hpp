@@ -29,6 +29,10 @@ boost::asio::awaitable<Result<Json::Value>> restore_and_keep(KubernetesApi api,
                                                              KubernetesResource resource,
                                                              Json::Value copy);
 
+// Marks the TLSRoute of a Service that is marked already, which keep_needed_objects() skips.
+boost::asio::awaitable<Result<void>> keep_route_with_service(KubernetesApi api, Json::Value route,
+                                                             Json::Value service);
+
 // Marks the StatefulSets and Services that `present` needs. One that it no longer needs is deleted
 // if the chart has dropped it; without `chart`, nothing is. Returns what was deleted.
 boost::asio::awaitable<Result<std::vector<std::string>>> keep_needed_objects(

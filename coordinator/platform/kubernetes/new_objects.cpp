@@ -175,6 +175,7 @@ class NewObjects {
             copy["route"] = stored_copy(key)["route"];
             if (!route.isNull()) {
                 CO_TRY_VOID(co_await give_fields_back(api_, resource_of_route(route), route));
+                note(co_await keep_route_with_service(api_, route, object));
                 copy["route"] = copy_of(route);
                 copy["route"]["apiVersion"] = route["apiVersion"];
                 copy["route"]["kind"] = route["kind"];

@@ -86,7 +86,8 @@ FakeKubernetes::FakeKubernetes() {
     const auto handler = [this](Request request) -> net::awaitable<Response> {
         co_return answer(request);
     };
-    for (const std::string group : {"/api/v1", "/apis/apps/v1", "/apis/policy/v1"}) {
+    for (const std::string group :
+         {"/api/v1", "/apis/apps/v1", "/apis/policy/v1", "/apis/gateway.networking.k8s.io/v1"}) {
         for (const std::string end :
              {"{resource}", "{resource}/{name}", "{resource}/{name}/{part}"}) {
             for (const auto* method : {"GET", "POST", "PUT", "PATCH", "DELETE"}) {

@@ -78,6 +78,52 @@ TEST_F(PoolObjects, AreRestoredAfterHelmsCleanupHoweverLongItHasWaited) {
     EXPECT_FALSE(server_.object("services/demo-kafka-out-20")["spec"].isMember("clusterIP"));
 }
 
+TEST_F(PoolObjects, ARestoredRouteIsMarkedEvenIfTheFirstAttemptFails) {
+    const std::string route = "tlsroutes/demo-kafka-out-20";
+    auto service = server_.object("services/demo-kafka-out-20");
+    service["metadata"]["labels"]["ballast.dev/listener-type"] = "tlsroute";
+    server_.put("services/demo-kafka-out-20", service);
+    create(route, "{}");
+    guard();
+    clean_up();
+    server_.remove(route);
+    server_.before = [&](const std::string& call) {
+        return call == "patch " + route ? std::optional(ballast::test::FakeKubernetes::status(
+                                              409, "Conflict", "changed"))
+                                        : std::nullopt;
+    };
+    guard();
+    server_.before = nullptr;
+    ASSERT_FALSE(server_.object(route).isNull());
+    ASSERT_FALSE(server_.object(route)["metadata"]["annotations"].isMember("ballast.dev/in-use"));
+    guard();
+    EXPECT_EQ(server_.object(route)["metadata"]["annotations"]["helm.sh/resource-policy"], "keep");
+}
+
+// If the coordinator owned it, the next change of that value would be a conflict for Helm.
+TEST_F(PoolObjects, AnAnnotationOfTheValuesIsRestoredWithTheService) {
+    const std::string id = "services/demo-kafka-out-20";
+    auto service = server_.object(id);
+    service["metadata"]["annotations"]["helm.sh/resource-policy"] = "keep";
+    auto& owner = service["metadata"]["managedFields"][0];
+    owner["manager"] = "helm";
+    auto& fields = owner["fieldsV1"]["f:metadata"];
+    fields["f:labels"][std::string("f:") + kInstanceLabel] = Json::objectValue;
+    fields["f:annotations"]["f:helm.sh/resource-policy"] = Json::objectValue;
+    server_.put(id, service);
+    guard();
+    clean_up();
+    Json::Value created;
+    server_.before = [&](const std::string& call) {
+        if (call == "patch " + id && created.isNull()) {
+            created = server_.object(id);
+        }
+        return std::nullopt;
+    };
+    guard();
+    EXPECT_EQ(created["metadata"]["annotations"]["helm.sh/resource-policy"], "keep");
+}
+
 TEST_F(PoolObjects, StayDeletedOnceTheValuesHaveLongBeenApplied) {
     guard();
     now_ += kNewObjectTime;
