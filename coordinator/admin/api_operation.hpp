@@ -25,7 +25,7 @@ struct Parameter {
     ParameterType type = ParameterType::name;
     std::string description;
     bool required = false;
-    std::int64_t least = 0;  // of an integer
+    std::int64_t least = 0;  // of an integer, or the documented length of a text
     std::int64_t most = std::numeric_limits<std::int64_t>::max();
 };
 

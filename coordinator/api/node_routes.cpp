@@ -9,6 +9,7 @@
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/admin/node_choice.hpp"
 #include "coordinator/api/api_row.hpp"
+#include "coordinator/api/operation_requests.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/generations.hpp"
 
@@ -28,8 +29,8 @@ Result<NodeCommandBody> read_node_command(const http::Request& request) {
     const JsonView body(root);
     TRY_VOID(body.only({"reason", "allow_unavailable"}));
     TRY(const auto reason, body.string_or("reason", "requested through the API"));
-    if (reason.size() > kLongest) {
-        return fail(ErrorKind::invalid, "/reason: must have at most 500 bytes");
+    if (reason.size() > kLongest || !is_line(reason)) {
+        return fail(ErrorKind::invalid, "/reason: must be one line of at most 500 bytes");
     }
     TRY(const bool allow_unavailable, body.boolean_or("allow_unavailable", false));
     return NodeCommandBody{fmt::format("{} (by {})", reason, request.peer.name),

@@ -91,6 +91,9 @@ Json::Value schema_of(const Parameter& parameter) {
             break;
         case ParameterType::text:
             schema["type"] = "string";
+            if (parameter.least > 0) {
+                schema["minLength"] = Json::Int64{parameter.least};
+            }
             break;
         case ParameterType::name:
             schema["type"] = "string";

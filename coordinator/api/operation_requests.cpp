@@ -23,10 +23,6 @@ constexpr std::size_t kLongestPath = 4096;
 constexpr int kLeastDeadline = 30;
 constexpr int kMostDeadline = 86'400;
 
-bool is_line(std::string_view text) {
-    return std::ranges::none_of(text, [](unsigned char c) { return c < 0x20 || c == 0x7F; });
-}
-
 std::unexpected<Error> wrong(std::string message) {
     return fail(ErrorKind::invalid, std::move(message));
 }
@@ -173,6 +169,10 @@ auto parse(std::string_view body, Read read)
 }
 
 }  // namespace
+
+bool is_line(std::string_view text) {
+    return std::ranges::none_of(text, [](unsigned char c) { return c < 0x20 || c == 0x7F; });
+}
 
 Result<std::string> read_reason(const JsonView& view) {
     TRY(auto reason, view.string_or("reason", ""));

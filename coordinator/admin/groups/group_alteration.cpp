@@ -106,7 +106,8 @@ std::vector<AdminRoute> group_settings_routes() {
     show.api.query = {{.name = "group",
                        .type = coordinator::ParameterType::text,
                        .description = "The group ID.",
-                       .required = true}};
+                       .required = true,
+                       .least = 1}};
     auto plan = admin_route(
         "POST", "/v1/plan/group/alter", alter_group<false>, "planGroupAlteration",
         "Validates a change to a group's settings and shows whether it may lose records",

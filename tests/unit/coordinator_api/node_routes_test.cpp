@@ -23,6 +23,13 @@ TEST_F(NodeRoutes, RefuseASecondStopBeforeTheViewShowsTheFirst) {
     EXPECT_EQ(api_.order("/v1/nodes/kafka-0/start", "").status, 202);
 }
 
+TEST_F(NodeRoutes, RefuseAReasonOfTwoLinesBeforeTheyReserveTheStop) {
+    const auto refusal = api_.order("/v1/nodes/kafka-0/stop", R"({"reason": "one\ntwo"})");
+    EXPECT_EQ(refusal.status, 400);
+    EXPECT_EQ(message_of(refusal), "/reason: must be one line of at most 500 bytes");
+    EXPECT_EQ(api_.order("/v1/nodes/kafka-1/stop", "").status, 202);
+}
+
 TEST_F(NodeRoutes, DropAStopThatWaitedForAWorker) {
     api_.parts.administer = [&](const AdminWork& work) {
         if (api_.caught_up > 0) {

@@ -149,6 +149,15 @@ TEST_F(OpenApi, ABodyThatIsNoObjectIsRefused) {
     }
 }
 
+TEST_F(OpenApi, SaysThatRequestsMayHaveNoUnknownMembers) {
+    const auto& schemas = document["components"]["schemas"];
+    for (const auto& name : schemas.getMemberNames()) {
+        if (name.ends_with("Request") && schemas[name].isMember("properties")) {
+            EXPECT_EQ(schemas[name]["additionalProperties"], false) << name;
+        }
+    }
+}
+
 TEST_F(OpenApi, HasEachKindOfOperation) {
     const auto& kinds = document["components"]["schemas"]["OperationKind"]["enum"];
     for (int kind = 0; kind <= static_cast<int>(OperationKind::recover_quorum); ++kind) {
