@@ -171,7 +171,8 @@ auto parse(std::string_view body, Read read)
 }  // namespace
 
 bool is_line(std::string_view text) {
-    return std::ranges::none_of(text, [](unsigned char c) { return c < 0x20 || c == 0x7F; });
+    return is_valid_utf8(text) &&
+           std::ranges::none_of(text, [](unsigned char c) { return c < 0x20 || c == 0x7F; });
 }
 
 Result<std::string> read_reason(const JsonView& view) {

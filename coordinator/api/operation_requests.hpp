@@ -25,7 +25,7 @@ std::expected<OperationRequest, http::Response> parse_rollback_request(std::stri
 // Its member `against`: the revision that a document was made against; 0 where it names none.
 Result<int> read_against(const Json::Value& root);
 
-// Whether the text has no control characters, which agents refuse in a command.
+// Whether the text is UTF-8 without control characters, as agents require in a command.
 bool is_line(std::string_view text);
 
 // Returns the member `reason`, which becomes part of a line in the agents' logs. Errors: invalid.

@@ -30,6 +30,12 @@ TEST_F(NodeRoutes, RefuseAReasonOfTwoLinesBeforeTheyReserveTheStop) {
     EXPECT_EQ(api_.order("/v1/nodes/kafka-1/stop", "").status, 202);
 }
 
+// Each of its bytes would reach the agent as a replacement character of three bytes.
+TEST_F(NodeRoutes, RefuseAReasonThatIsNotUnicode) {
+    EXPECT_EQ(api_.order("/v1/nodes/kafka-0/stop", R"({"reason": "\udc00"})").status, 400);
+    EXPECT_EQ(api_.order("/v1/operations", R"({"kind": "roll", "reason": "\udc00"})").status, 422);
+}
+
 TEST_F(NodeRoutes, DropAStopThatWaitedForAWorker) {
     api_.parts.administer = [&](const AdminWork& work) {
         if (api_.caught_up > 0) {
