@@ -179,6 +179,9 @@ class NewObjects {
                 copy["route"] = copy_of(route);
                 copy["route"]["apiVersion"] = route["apiVersion"];
                 copy["route"]["kind"] = route["kind"];
+            } else if (needed_.contains(name_of(object)) &&
+                       !object["metadata"].isMember("deletionTimestamp")) {
+                note(co_await restore_route(copy["route"], object));
             }
         }
         if (const auto text = to_json(copy); std::as_const(copies_)[key] != text) {
@@ -217,8 +220,13 @@ class NewObjects {
         }
         CO_TRY(const auto created, co_await restore_and_keep(api_, resource, std::move(copy)));
         restored_.push_back(fmt::format("{}/{}", resource.name, name));
+        co_return co_await restore_route(std::move(route), created);
+    }
+
+    // protect() repeats this if it fails, or if the old route is deleted only afterwards.
+    net::awaitable<Result<void>> restore_route(Json::Value route, Json::Value service) {
         if (!route.isNull()) {
-            route["metadata"]["ownerReferences"][0] = reference_to(created);
+            route["metadata"]["ownerReferences"][0] = reference_to(service);
             const auto routed = co_await restore_and_keep(api_, resource_of_route(route), route);
             if (!routed && routed.error().code != kConflict) {
                 co_return std::unexpected(routed.error());

@@ -100,6 +100,23 @@ TEST_F(PoolObjects, ARestoredRouteIsMarkedEvenIfTheFirstAttemptFails) {
     EXPECT_EQ(server_.object(route)["metadata"]["annotations"]["helm.sh/resource-policy"], "keep");
 }
 
+TEST_F(PoolObjects, ARouteIsRestoredEvenIfItGoesAfterItsServiceIsBack) {
+    const std::string route = "tlsroutes/demo-kafka-out-20";
+    auto service = server_.object("services/demo-kafka-out-20");
+    service["metadata"]["labels"]["ballast.dev/listener-type"] = "tlsroute";
+    server_.put("services/demo-kafka-out-20", service);
+    create(route, "{}");
+    guard();
+    clean_up();
+    // The garbage collector deletes the old route only after the Service was restored.
+    guard();
+    server_.remove(route);
+    guard();
+    ASSERT_FALSE(server_.object(route).isNull());
+    EXPECT_EQ(server_.object(route)["metadata"]["ownerReferences"][0]["uid"],
+              server_.object("services/demo-kafka-out-20")["metadata"]["uid"]);
+}
+
 // If the coordinator owned it, the next change of that value would be a conflict for Helm.
 TEST_F(PoolObjects, AnAnnotationOfTheValuesIsRestoredWithTheService) {
     const std::string id = "services/demo-kafka-out-20";
