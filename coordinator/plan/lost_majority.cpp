@@ -29,7 +29,7 @@ Finding too_few_seek_a_leader(std::vector<std::string> voters,
                 port,
                 may_recover ? ". If disks were lost or replaced, `ballast quorum recover "
                               "--dry-run` shows whether a majority is left"
-                            : ""),
+                            : ". If a host is permanently lost, see docs/disaster-recovery.md"),
             .blocks_restart = true,
             .nodes = std::move(voters)};
 }

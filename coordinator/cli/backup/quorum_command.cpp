@@ -99,11 +99,12 @@ int review_recovery(contract::RecoverQuorum& request, const Json::Value& body, c
                             lacks_names ? recovery_command_line(details) : "");
     }
     if (read.flag("dry-run")) {
-        terminal.write(
-            fmt::format("\nA node that does not answer may only be cut off. No lost node may still "
-                        "be running with its old disk.\nNothing was changed. If those disks are "
-                        "permanently lost, run: {}\n",
-                        recovery_command_line(details)));
+        terminal.write(fmt::format(
+            "\nSwitch off each lost node that has its old disk: one that does not answer "
+            "can still be running behind a network partition.\nNothing was changed. If those disks "
+            "are "
+            "permanently lost, run: {}\n",
+            recovery_command_line(details)));
     } else if (!read.flag("yes") &&
                !terminal.confirm("This cannot be undone, and no lost node may still be "
                                  "running with its old disk.",

@@ -157,7 +157,8 @@ TEST(DisconnectedVoters, DoNotLeadToARecoveryWhileAVoterIsSilent) {
     std::vector<Finding> found;
     add_disconnected_voters(view, found);
     ASSERT_EQ(found.size(), 1U);
-    EXPECT_THAT(found[0].next_step, AllOf(HasSubstr("own disks"), Not(HasSubstr("recover"))));
+    EXPECT_THAT(found[0].next_step, AllOf(HasSubstr("own disks"), Not(HasSubstr("quorum recover")),
+                                          HasSubstr("disaster-recovery")));
 }
 
 TEST(DisconnectedVoters, AreNotBlamedForSilentHosts) {
