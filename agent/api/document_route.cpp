@@ -3,6 +3,7 @@
 #include <json/value.h>
 
 #include "common/base/json.hpp"
+#include "common/cluster/desired_state.hpp"
 #include "common/http/envelope.hpp"
 
 namespace ballast::agent {
@@ -10,15 +11,13 @@ namespace {
 
 namespace net = boost::asio;
 
-constexpr std::size_t kDocumentBody = std::size_t{512} << 10U;
-
 struct Body {
     std::string command;
     document::Document document;
 };
 
 Result<Body> read_body(const std::string& text) {
-    TRY(const auto root, parse_json(text));
+    TRY(const auto root, parse_json(text, {.bytes = kLargestDesiredState}));
     const JsonView view(root);
     TRY_VOID(view.only({"command", "document"}));
     Body body;
@@ -62,7 +61,7 @@ http::Route next_document_route(ApiParts& parts) {
             .handler = http::Handler([&parts](http::Request request) {
                 return post_next_document(parts, std::move(request));
             }),
-            .body_limit = kDocumentBody};
+            .body_limit = kLargestDesiredState};
 }
 
 }  // namespace ballast::agent

@@ -34,8 +34,6 @@ using document::Document;
 using http::Request;
 using http::Response;
 
-constexpr std::size_t kDocumentBody = std::size_t{512} << 10U;
-
 // One value of a change: null if the key is not set. Where the text of the change hides both values
 // because one is a secret, this does too.
 Json::Value changed_value(const std::string& value, const std::string& other) {
@@ -169,7 +167,7 @@ std::vector<ApiOperation> make_document_rows(ApiParts& parts) {
                              "changes and the nodes that would restart",
                              "Diff");
     diff.body = "DiffRequest";
-    diff.route.body_limit = kDocumentBody;
+    diff.route.body_limit = JsonLimits{}.bytes;  // An operation has the same limit.
     return {document_row(parts, "GET", "/v1/document", get_document, "getClusterDocument",
                          "Returns the current cluster configuration", "ClusterDocument"),
             std::move(diff)};

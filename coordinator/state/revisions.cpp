@@ -8,6 +8,7 @@
 #include "common/base/clock.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
+#include "common/cluster/desired_state.hpp"
 
 namespace ballast {
 
@@ -44,7 +45,7 @@ std::vector<int> kept_numbers(const ClusterFolder& folder) {
 
 Result<Revision> read_revision(const ClusterFolder& folder, int number) {
     TRY(const auto text, read_file(file_of(folder, number)));
-    TRY(const auto root, parse_json(text));
+    TRY(const auto root, parse_json(text, {.bytes = kLargestDesiredState}));
     const JsonView view(root);
     Revision revision{.number = number, .id = {}, .note = {}, .text = {}};
     TRY(revision.id, view.string("revision"));

@@ -84,6 +84,28 @@ TEST_F(ServedApi, RefusesBodiesThatAreTooLargeOrNoJson) {
     EXPECT_EQ(api_.keeps, 0);
 }
 
+// The coordinator has started an operation by then, and it cannot make the configuration smaller.
+TEST_F(ServedApi, AcceptsAConfigurationUpToTheLimitOfAFile) {
+    document::Document wanted;
+    std::string offered;
+    api_.parts.offer_document = [&](const std::string& /*command*/,
+                                    const document::Document& given) {
+        offered = document::revision(given);
+        return []() -> net::awaitable<Result<void>> { co_return Result<void>{}; }();
+    };
+    wanted.kafka.config["plugin.rules"] = "x" + std::string(std::size_t{240} << 10U, '\\');
+    wanted.kafka.config["plugin.more.rules"] = std::string(std::size_t{150} << 10U, 'x');
+    Json::Value body;
+    body["command"] = "a";
+    body["document"] = document::to_yaml(wanted);
+    ASSERT_GT(to_json(body).size(), JsonLimits{}.bytes);
+    const auto answer =
+        ask(as("bob", tls::Role::operator_),
+            {.method = "POST", .target = "/v1/next-document", .body = to_json(body)});
+    EXPECT_EQ(answer.status, 200) << answer.body;
+    EXPECT_EQ(offered, document::revision(wanted));
+}
+
 TEST_F(ServedApi, SendsKeptEventsAndThenNewOnesAsTheyCome) {
     const auto event = [](const std::string& message) {
         return to_entry({.at = WallTime{} + std::chrono::hours{1},

@@ -46,6 +46,16 @@ TEST_F(Revisions, AreNumberedWithWhoAppliedThem) {
     EXPECT_THAT(all.at(0).text, HasSubstr("num.io.threads: 8"));
 }
 
+TEST_F(Revisions, OpenAlthoughJsonMakesThemLargerThanTheirConfiguration) {
+    document::Document large;
+    large.kafka.config["plugin.rules"] = "x" + std::string(std::size_t{240} << 10U, '\\');
+    large.kafka.config["plugin.more.rules"] = std::string(std::size_t{150} << 10U, 'x');
+    ASSERT_TRUE(change_document(folder_, large, {"2026-01-31T09:00:00Z", "a", "large"}));
+    ASSERT_GT(std::filesystem::file_size(folder_.coordinator().root / "revisions" / "1.json"),
+              JsonLimits{}.bytes);
+    EXPECT_THAT(reasons(), ElementsAre("1 large"));
+}
+
 TEST_F(Revisions, GoWithTheCoordinatorToAnotherMachine) {
     ASSERT_TRUE(change_document(folder_, with_threads("9"), {"2026-02-01T09:00:00Z", "b", "here"}));
     const auto journal = parse_json(R"({"epoch":1,"operations":[],"revisions":[

@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 #include <json/json.h>
 
+#include "common/base/json.hpp"
 #include "tests/unit/coordinator_api/api_fixture.hpp"
 #include "tests/unit/http/io_fixture.hpp"
 
@@ -80,6 +81,22 @@ TEST_F(Served, LimitsAndTypesOfBodies) {
     EXPECT_THAT(send(head("GET /v1/may-stop?node=kafka-0&node=kafka-1")),
                 HasSubstr("\"nodes\":[\"kafka-0\",\"kafka-1\"]"));
     EXPECT_THAT(send(head("GET /v1/topics?limit=1&limit=2")), HasSubstr("HTTP/1.1 400"));
+}
+
+TEST_F(Served, ComparesAConfigurationAsLargeAsAnOperationAccepts) {
+    auto wanted = api.document;
+    wanted.kafka.config["plugin.rules"] = std::string(std::size_t{700} << 10U, 'x');
+    Json::Value body;
+    body["document"] = document::to_yaml(wanted);
+    const auto answer =
+        run(http::request({"127.0.0.1", server_->port()}, nullptr,
+                          {.method = "POST",
+                           .target = "/v1/diff",
+                           .body = to_json(body),
+                           .headers = {{"Authorization", std::string("Bearer ") + kOperatorToken}}},
+                          kLong));
+    ASSERT_TRUE(answer) << answer.error().message;
+    EXPECT_EQ(answer->status, 200) << answer->body;
 }
 
 TEST_F(Served, AnswersAreCounted) {
