@@ -167,7 +167,7 @@ std::vector<ApiOperation> make_document_rows(ApiParts& parts) {
                              "changes and the nodes that would restart",
                              "Diff");
     diff.body = "DiffRequest";
-    diff.route.body_limit = JsonLimits{}.bytes;  // An operation has the same limit.
+    diff.route.body_limit = JsonLimits{}.bytes;  // The handler parses no more than this.
     return {document_row(parts, "GET", "/v1/document", get_document, "getClusterDocument",
                          "Returns the current cluster configuration", "ClusterDocument"),
             std::move(diff)};
