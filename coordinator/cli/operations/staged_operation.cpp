@@ -6,6 +6,7 @@
 #include "common/base/json.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/output/errors.hpp"
+#include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/host/client/interrupt_wait.hpp"
 #include "coordinator/operations/kinds.hpp"
 #include "coordinator/platform/local/coordinator_process.hpp"

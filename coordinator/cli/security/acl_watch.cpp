@@ -11,6 +11,7 @@
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/logs/log_stream.hpp"
 #include "coordinator/cli/output/errors.hpp"
+#include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/security/acl_uses.hpp"
 #include "coordinator/host/client/interrupt_wait.hpp"
 

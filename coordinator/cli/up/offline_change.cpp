@@ -7,6 +7,7 @@
 #include "common/base/display_width.hpp"
 #include "coordinator/cli/config/declaration_apply.hpp"
 #include "coordinator/cli/output/errors.hpp"
+#include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/host/client/document_file.hpp"
 #include "coordinator/plan/stale_revision.hpp"
 

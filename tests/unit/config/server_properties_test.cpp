@@ -91,7 +91,7 @@ NodeIdentity without_zookeeper(Role role, int id, bool own_nodes) {
     return node;
 }
 
-Properties rendered_for(const NodeIdentity& node) {
+auto rendered_for(const NodeIdentity& node) {
     return parse_properties(render_server_properties(test::parsed("kafka: {version: 4.4.0}\n"),
                                                      node, test::example_paths(),
                                                      ReplicationSecurity::sasl));
