@@ -1,14 +1,15 @@
 #!/usr/bin/env python3
 """Runs a clang tool over the sources of a build, as many at once as there are cores.
 
-each_source.py tidy|dropped_results ROOT BUILD FOLDER... [--recent]
+each_source.py tidy|dropped_results|includes ROOT BUILD FOLDER... [--recent]
 prints the findings in these folders of ROOT, exits 1 if there is one; tidy looks only at the
-sources and headers that new_files.sh lists. With --recent, both tools look only at those of these
+sources and headers that new_files.sh lists. With --recent, all tools look only at those of these
 files that changed_files.sh lists.
 
 Most of the time goes into the headers, so sources with the same flags are looked at together, as one
 that includes them all. Where that does not compile (equal names), or may drop a Result, the group is
-split, down to each source by itself: what counts is always that one.
+split, down to each source by itself: what counts is always that one. A group hides a missing include,
+so `includes` compiles each file by itself.
 
 A source without a finding is remembered by its content, that of the headers which the build saw
 it include, its command line and the tool's settings, so that only what changed is looked at again.
@@ -46,6 +47,8 @@ def new_files(root, *options):
 class Tidy:
     """clang-tidy with the tree's .clang-tidy."""
 
+    together = TOGETHER
+
     def __init__(self, root):
         self.config = root / ".clang-tidy"
         self.settings = self.config.read_text() + run("clang-tidy-19", "--version").stdout
@@ -74,11 +77,31 @@ class Tidy:
         return f"{result.stdout}{result.stderr}{result.args[0]} ended with status {result.returncode}.\n"
 
 
+class Includes(Tidy):
+    """Compiles each source, and each header that tidy reads, without the others of its group."""
+
+    together = 1
+
+    def __init__(self, root):
+        super().__init__(root)
+        self.settings = "includes " + run("clang-check-19", "--version").stdout
+
+    def select(self, entries):
+        return (entries | {entry["file"]: entry for entry in super().select(entries)}).values()
+
+    def finding(self, build, source):
+        result = run("clang-check-19", "-p", build, source)
+        if result.returncode == 0:
+            return ""
+        return f"{result.stdout}{result.stderr}This file does not compile by itself; it may lack an include.\n"
+
+
 class DroppedResults:
     """`co_await f();` whose Result nobody looks at: std::expected is not [[nodiscard]], so neither
     the compiler nor clang-tidy sees it."""
 
     QUERY = HERE / "dropped_results.query"
+    together = TOGETHER
 
     def __init__(self, _root):
         self.settings = self.QUERY.read_text() + run("clang-query-19", "--version").stdout
@@ -167,11 +190,11 @@ def group_flags(group):
     return " ".join([compiler, *definitions.values(), *others])  # -U must follow -D
 
 
-def groups(entries):
+def groups(entries, size):
     by_flags = {}
     for entry in entries:
         by_flags.setdefault(common_flags(entry), []).append(entry)
-    return [alike[i:i + TOGETHER] for alike in by_flags.values() for i in range(0, len(alike), TOGETHER)]
+    return [alike[i:i + size] for alike in by_flags.values() for i in range(0, len(alike), size)]
 
 
 def finding_of(tool, group):
@@ -217,7 +240,7 @@ def main():
     name, root, build = sys.argv[1], pathlib.Path(sys.argv[2]).resolve(), pathlib.Path(sys.argv[3]).resolve()
     recent = "--recent" in sys.argv
     folders = tuple(f"{root}/{folder}/" for folder in sys.argv[4:] if folder != "--recent")
-    tool = {"tidy": Tidy, "dropped_results": DroppedResults}[name](root)
+    tool = {"tidy": Tidy, "dropped_results": DroppedResults, "includes": Includes}[name](root)
     MEMORY.mkdir(parents=True, exist_ok=True)
     forget_old()
     entries = {entry["file"]: entry for entry in compiled(build) if entry["file"].startswith(folders)}
@@ -243,7 +266,7 @@ def main():
         (MEMORY / marks[entry["file"]]).touch()
     left = [entry for entry in entries if entry not in known]
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
-        found = [finding for some in pool.map(look_at, groups(left)) for finding in some]
+        found = [finding for some in pool.map(look_at, groups(left, tool.together)) for finding in some]
     print(f"{len(entries)} sources, {len(left)} looked at, {len(found)} with findings")
     return 1 if found else 0
 

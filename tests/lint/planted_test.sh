@@ -68,7 +68,13 @@ plant agent/a.cpp <<<'#include "old.hpp"'
 finds bad_twin "$here/each_source.py" tidy "$root" "$root/build" agent
 cp "$root"/agent/{a,b}.hpp
 passes "$here/each_source.py" tidy "$root" "$root/build" agent
+# The group of both headers compiles, although the second lacks an include.
+plant agent/b.hpp <<<'struct Pair : Twin {};'
+plant agent/a.cpp <<<'#include "old.hpp"'
+passes "$here/each_source.py" tidy "$root" "$root/build" agent
+finds 'may lack an include' "$here/each_source.py" includes "$root" "$root/build" agent
 git -C "$root" rm -qf agent/{a,b}.hpp
+passes "$here/each_source.py" includes "$root" "$root/build" agent
 passes "$here/each_source.py" tidy "$root" "$root/build" agent
 mkdir "$root/killed"
 printf '#!/bin/sh\nkill -KILL $$\n' >"$root/killed/clang-tidy-19"
