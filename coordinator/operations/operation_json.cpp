@@ -10,9 +10,6 @@
 namespace ballast::coordinator {
 namespace {
 
-// A row of the journal: 2,000 nodes with their notes.
-constexpr JsonLimits kLimits{.bytes = std::size_t{4} << 20U};
-
 Json::Value time_or_null(const std::optional<WallTime>& time) {
     return time ? Json::Value(to_rfc3339(*time, true)) : Json::Value();
 }
@@ -304,7 +301,8 @@ Json::Value to_json_value(const Operation& operation) {
 }
 
 Result<Operation> read_operation(std::string_view json) {
-    TRY(const auto root, parse_json(json, kLimits));
+    // The journal stores rows of any size, and one that cannot be read stops the coordinator.
+    TRY(const auto root, parse_json(json, {.bytes = json.size()}));
     const JsonView view(root);
     Operation operation;
     TRY(const auto number, view.integer("number"));

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
+#include "common/cluster/desired_state.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/document/members.hpp"
 #include "coordinator/host/restore/stored_journal.hpp"
@@ -22,7 +23,8 @@ coordinator::OwnHistory history_in(const Backup& backup, const document::Documen
                                 .incomplete = incomplete_revisions_in(backup.journal)};
     std::string newest;
     for (const auto& [path, content] : backup.files) {
-        const auto root = parse_json(path.starts_with(kRevisionFiles) ? content : "");
+        const auto root = parse_json(path.starts_with(kRevisionFiles) ? content : "",
+                                     {.bytes = kLargestDesiredState});
         if (!root) {
             continue;
         }

@@ -278,6 +278,23 @@ TEST_F(BackupAndRestore, AHigherGenerationOnTheNodesStaysInForce) {
     EXPECT_EQ(read_revisions(folder_).value().back().number, 7);
 }
 
+TEST_F(BackupAndRestore, ALowerGenerationOnTheNodesDoesNotReplaceLargeRevisions) {
+    auto large = configuration_with(1);
+    large.kafka.config["plugin.rules"] = "x" + std::string(std::size_t{240} << 10U, '\\');
+    for (const char filler : {'a', 'b', 'c', 'd'}) {
+        large.kafka.config["plugin.more.rules"] = std::string(std::size_t{150} << 10U, filler);
+        ASSERT_TRUE(change_document(folder_, large, {}));
+    }
+    const auto older = read_revisions(folder_).value().at(3);
+    const auto backup = saved();
+    lose_coordinator();
+    ASSERT_TRUE(make_folders(folder_.node("kafka-0").state()));
+    ASSERT_TRUE(store_desired_state(folder_.node("kafka-0"), {older.number, older.text}));
+    ASSERT_TRUE(restore_backup(backup, folder_, {.confirmed = true}));
+    EXPECT_FALSE(older.text == document::to_yaml(large));
+    EXPECT_TRUE(state().at("cluster.yaml") == document::to_yaml(large));
+}
+
 TEST_F(BackupAndRestore, OnlyPkiKeepsNewerState) {
     const auto backup = saved();
     ASSERT_TRUE(change_document(folder_, configuration_with(2), {}));

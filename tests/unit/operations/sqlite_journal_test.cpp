@@ -57,6 +57,16 @@ TEST_F(SqliteJournal, KeepsWhatItWasToldOverItsEnd) {
     EXPECT_EQ(kept->operations.front(), operation);
 }
 
+// An apply stores a copy of the cluster configuration for each of its steps.
+TEST_F(SqliteJournal, ReadsARowOfAnySizeThatItWrote) {
+    auto operation = numbered(1);
+    operation.message = std::string(std::size_t{5} << 20U, 'x');
+    ASSERT_TRUE(open_journal(file).value()->save(operation));
+    const auto kept = open_journal(file).value()->load();
+    ASSERT_TRUE(kept) << kept.error().message;
+    EXPECT_TRUE(kept->operations == std::vector{operation});
+}
+
 TEST_F(SqliteJournal, NeverForgetsAnUnfinishedOperation) {
     ASSERT_TRUE(open_journal(file).value()->save({.number = 1, .state = OperationState::paused}));
     const auto journal = open_journal(file).value();
