@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <utility>
 
 #include "common/base/json.hpp"
 #include "common/base/json_range.hpp"
@@ -153,11 +154,23 @@ Result<OperationRequest> read_rollback_request(const Json::Value& root) {
     return request;
 }
 
+// Only a rebalance may exceed the usual limit. The journal stores a bounded part of its plan, but
+// all of a cluster configuration.
+Result<Json::Value> parse_body(std::string_view body) {
+    if (body.size() > JsonLimits{}.bytes) {
+        auto root = parse_json(body, {.bytes = kLargestRebalance});
+        if (!root || (root->isObject() && std::as_const(*root)["kind"] == "rebalance")) {
+            return root;
+        }
+    }
+    return parse_json(body);
+}
+
 template <class Read>
 auto parse(std::string_view body, Read read)
     -> std::expected<typename std::invoke_result_t<Read, const Json::Value&>::value_type,
                      http::Response> {
-    const auto root = parse_json(body);
+    const auto root = parse_body(body);
     if (!root) {
         return std::unexpected(http::error_response(root.error()));
     }

@@ -32,7 +32,6 @@ namespace net = boost::asio;
 using http::Request;
 using http::Response;
 
-constexpr std::size_t kOperationBody = std::size_t{4} << 20U;  // a plan may be in it
 constexpr std::chrono::milliseconds kWatchTick{250};
 constexpr std::chrono::seconds kWatchKeepAlive{15};
 
@@ -72,7 +71,8 @@ net::awaitable<Response> begin(ApiParts& parts, Request request) {
         }
         wanted->key = key->second;
         // The order of the members and the white space do not count.
-        wanted->digest = sha256_hex(to_json(parse_json(request.body).value_or(Json::Value())));
+        const auto root = parse_json(request.body, {.bytes = kLargestRebalance});
+        wanted->digest = sha256_hex(to_json(root.value_or(Json::Value())));
     }
     co_return co_await begin_and_answer(parts, *std::move(wanted), Asker::person,
                                         std::move(request.body));
@@ -227,7 +227,7 @@ ApiOperation begin_row(ApiParts& parts) {
                          "Starts an operation, such as a rolling restart, a configuration change, "
                          "a rebalance, scaling, a migration or a CA rotation",
                          "Operation");
-    operation.route.body_limit = kOperationBody;
+    operation.route.body_limit = kLargestRebalance;
     operation.body = "OperationRequest";
     operation.status = 201;
     operation.headers = {{.name = "idempotency-key",

@@ -28,8 +28,6 @@ namespace net = boost::asio;
 using http::Request;
 using http::Response;
 
-constexpr std::size_t kLargestPlan = std::size_t{4} << 20U;
-
 std::unexpected<Error> bad_option(std::string message) {
     return fail(ErrorKind::invalid, std::move(message));
 }
@@ -154,7 +152,7 @@ Json::Value to_answer(const RebalancePlan& plan, const ClusterView& view, Moment
 }
 
 net::awaitable<Response> post_plan(ApiParts& parts, Request request) {
-    const auto root = parse_json(request.body, {.bytes = kLargestPlan});
+    const auto root = parse_json(request.body, {.bytes = kLargestRebalance});
     if (!root) {
         co_return http::error_response(root.error());
     }
@@ -216,7 +214,7 @@ ApiOperation make_rebalance_plan_row(ApiParts& parts) {
                        "the format of kafka-reassign-partitions",
                        "RebalancePlan");
     row.route.only_reads = true;
-    row.route.body_limit = kLargestPlan;
+    row.route.body_limit = kLargestRebalance;
     row.body = "RebalanceOptions";
     return row;
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <boost/asio/awaitable.hpp>
+#include <cstddef>
 #include <expected>
 #include <vector>
 
@@ -10,6 +11,9 @@
 #include "coordinator/operations/operation_book.hpp"
 
 namespace ballast::coordinator {
+
+// The size limit of a request that plans or starts a rebalance, which can contain a whole plan.
+constexpr std::size_t kLargestRebalance = std::size_t{4} << 20U;
 
 // Of a request's body, whose other members are those of all operations. Errors: invalid.
 Result<RebalanceOptions> read_rebalance_options(const Json::Value& root);

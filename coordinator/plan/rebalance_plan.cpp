@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <iterator>
 #include <set>
+#include <string_view>
+#include <unordered_map>
 #include <utility>
 
 #include "common/kafka/canary_topic_name.hpp"
@@ -27,6 +29,16 @@ Blocker blocker(const char* code, std::string message, std::string node = {}) {
     return {.code = code, .message = std::move(message), .node = std::move(node)};
 }
 
+// The plan of another cluster has an error in each of its thousands of entries.
+void keep_first_errors(std::vector<Blocker>& errors) {
+    constexpr std::size_t kListed = 20;
+    if (errors.size() > kListed + 1) {
+        errors[kListed].message =
+            fmt::format("the request has {} more errors like these", errors.size() - kListed);
+        errors.resize(kListed + 1);
+    }
+}
+
 // A broker that is no node any more may still have replicas in Kafka's metadata.
 bool names(const std::string& name, std::int32_t id) {
     return name == fmt::format("kafka-{}", id) || name == std::to_string(id);
@@ -43,7 +55,11 @@ class Maker {
         if (!plan_.refused.empty()) {
             return std::move(plan_);
         }
+        for (const auto& topic : table_.topics()) {
+            topics_.emplace(topic.name, &topic);
+        }
         check_names();
+        keep_first_errors(plan_.refused);
         refuse_others_moves();
         if (options_.disks) {
             return plan_.refused.empty() ? on_disks() : std::move(plan_);
@@ -79,6 +95,7 @@ class Maker {
     const std::map<std::int32_t, DiskUse>& disks_;
     const RebalanceOptions& options_;
     std::vector<std::int64_t> sizes_;
+    std::unordered_map<std::string_view, const TopicEntry*> topics_;
     RebalancePlan plan_;
 
     bool leaves(std::int32_t id) const {
@@ -123,9 +140,8 @@ class Maker {
     }
 
     const TopicEntry* find_topic(const std::string& name) const {
-        const auto topics = table_.topics();
-        const auto found = std::ranges::find(topics, name, &TopicEntry::name);
-        return found == topics.end() ? nullptr : &*found;
+        const auto found = topics_.find(name);
+        return found == topics_.end() ? nullptr : found->second;
     }
 
     void check_names() {
@@ -340,6 +356,7 @@ class Maker {
                 plan_.moves.push_back(std::move(move));
             }
         }
+        keep_first_errors(plan_.refused);
         const auto measured = measure_moves(input, placed);
         plan_.before = measured.before;
         plan_.after = measured.after;

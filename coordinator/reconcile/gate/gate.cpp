@@ -2,10 +2,10 @@
 
 #include <fmt/format.h>
 #include <json/value.h>
-#include <algorithm>
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/this_coro.hpp>
 #include <boost/asio/use_awaitable.hpp>
+#include <set>
 #include "common/base/json.hpp"
 #include "coordinator/guard/effect.hpp"
 #include "coordinator/operations/drained_brokers.hpp"
@@ -97,10 +97,11 @@ net::awaitable<Gated<Operation>> settle_and_begin(GateParts& parts, OperationReq
 
 std::vector<std::string> blocker_lines(const Refusal& refusal) {
     std::vector<std::string> lines;
+    std::set<std::string> seen;
     for (const auto& blocker : refusal.blockers) {
         auto line = blocker.code.empty() ? blocker.message
                                          : fmt::format("{}: {}", blocker.code, blocker.message);
-        if (std::ranges::count(lines, line) == 0) {
+        if (seen.insert(line).second) {
             lines.push_back(std::move(line));
         }
     }

@@ -70,6 +70,13 @@ net::awaitable<Gated<OperationRequest>> settle_rebalance(GateParts& parts,
                          "accept_fewer_replicas in the request",
                          std::move(plan.warnings));
     }
+    // A parent operation starts the next round itself.
+    if (plan.later > 0 && wanted.parent.empty()) {
+        wanted.warning += fmt::format(
+            "{}{} more partitions exceed the limit of one operation; run the rebalance again to "
+            "move them",
+            wanted.warning.empty() ? "" : "; ", plan.later);
+    }
     if (wanted.rebalance.disks) {
         wanted.work.kind = OperationKind::disks;
         wanted.moves.on_disks =
