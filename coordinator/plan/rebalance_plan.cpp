@@ -31,11 +31,10 @@ Blocker blocker(const char* code, std::string message, std::string node = {}) {
 
 // The plan of another cluster has an error in each of its thousands of entries.
 void keep_first_errors(std::vector<Blocker>& errors) {
-    constexpr std::size_t kListed = 20;
-    if (errors.size() > kListed + 1) {
-        errors[kListed].message =
-            fmt::format("the request has {} more errors like these", errors.size() - kListed);
-        errors.resize(kListed + 1);
+    if (errors.size() > kMostNamed + 1) {
+        errors[kMostNamed].message =
+            fmt::format("the request has {} more errors like these", errors.size() - kMostNamed);
+        errors.resize(kMostNamed + 1);
     }
 }
 
@@ -424,6 +423,13 @@ class Maker {
 RebalancePlan plan_rebalance(const ClusterView& view, const std::map<std::int32_t, DiskUse>& disks,
                              const RebalanceOptions& options) {
     return Maker(view, disks, options).make();
+}
+
+std::string describe_later_moves(std::size_t count) {
+    return fmt::format(
+        "{} more partitions exceed the limit of one operation; run the rebalance again to "
+        "move them",
+        count);
 }
 
 }  // namespace ballast::coordinator

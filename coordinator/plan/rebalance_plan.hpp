@@ -59,4 +59,7 @@ struct RebalancePlan {
 RebalancePlan plan_rebalance(const ClusterView& view, const std::map<std::int32_t, DiskUse>& disks,
                              const RebalanceOptions& options);
 
+// Tells the user about the moves that did not fit into a plan, which its member `later` counts.
+std::string describe_later_moves(std::size_t count);
+
 }  // namespace ballast::coordinator

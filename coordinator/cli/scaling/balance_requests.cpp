@@ -18,6 +18,7 @@
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/status/pages.hpp"
 #include "coordinator/host/client/interrupt_wait.hpp"
+#include "coordinator/plan/rebalance_plan.hpp"
 #include "coordinator/platform/local/node_layout.hpp"
 
 namespace ballast::cli {
@@ -96,10 +97,7 @@ std::string rebalance_page(const Json::Value& plan, const Terminal& terminal) {
                         percent(plan["before"]["least"]), percent(plan["before"]["most"]),
                         percent(plan["after"]["least"]), percent(plan["after"]["most"]));
         if (plan["later"].asInt64() > 0) {
-            out += fmt::format(
-                "{} more partitions exceed the limit of one operation; run the rebalance again to "
-                "move them\n",
-                plan["later"].asInt64());
+            out += coordinator::describe_later_moves(plan["later"].asUInt64()) + "\n";
         }
         out += warning_lines(plan);
     }

@@ -72,10 +72,7 @@ net::awaitable<Gated<OperationRequest>> settle_rebalance(GateParts& parts,
     }
     // A parent operation starts the next round itself.
     if (plan.later > 0 && wanted.parent.empty()) {
-        wanted.warning += fmt::format(
-            "{}{} more partitions exceed the limit of one operation; run the rebalance again to "
-            "move them",
-            wanted.warning.empty() ? "" : "; ", plan.later);
+        wanted.warning += (wanted.warning.empty() ? "" : "; ") + describe_later_moves(plan.later);
     }
     if (wanted.rebalance.disks) {
         wanted.work.kind = OperationKind::disks;
