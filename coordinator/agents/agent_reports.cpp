@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "common/agent_api/old_versions.hpp"
 #include "common/agent_api/stop_purpose.hpp"
 
 namespace ballast::coordinator {
@@ -105,6 +106,7 @@ void take_over(const agent_api::NodeReport& report, NodeView& node) {
     node.next_start_held = report.next_start ? fmt::format("{}: {}", report.next_start->code,
                                                            report.next_start->reason)
                                              : "";
+    node.restart_helps = report.next_start && agent_api::advises_restart(*report.next_start);
     node.heap_bytes = report.heap_bytes;
     const bool has_crashed = !report.exits.empty() && !report.exits.back().asked;
     node.crashed = has_crashed ? std::optional(report.exits.back().at) : std::nullopt;

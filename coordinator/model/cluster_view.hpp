@@ -114,6 +114,7 @@ struct NodeView {
     std::optional<SteadyTime> caught_up = {};  // It was still catching up then.
     std::string stopped_for = {};              // See agent_api::stop_purpose().
     bool stores_stop_purpose = false;
+    bool restart_helps = false;  // A requested restart gets past next_start_held.
 };
 
 // The ports that the voters have announced in the metadata log.
