@@ -6,9 +6,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-coordinator.team-a
 rules:
 - apiGroups:
@@ -26,9 +26,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-coordinator.team-a
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -181,9 +181,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders
   namespace: team-a
 ---
@@ -202,10 +202,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     cost-center: orders
     grafana_dashboard: '1'
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-dashboards
   namespace: team-a
 ---
@@ -217,9 +217,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-coordinator
   namespace: team-a
 spec:
@@ -270,7 +270,7 @@ spec:
           value: /data
         - name: XDG_CACHE_HOME
           value: /tmp
-        image: registry.example.com/ballast/coordinator:0.4.0
+        image: registry.example.com/ballast/coordinator:0.5.0
         imagePullPolicy: Always
         livenessProbe:
           failureThreshold: 6
@@ -374,9 +374,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-mirror-old
   namespace: team-a
 spec:
@@ -409,7 +409,7 @@ spec:
         env:
         - name: KAFKA_HEAP_OPTS
           value: -XX:MaxRAMPercentage=65
-        image: registry.example.com/ballast/coordinator:0.4.0
+        image: registry.example.com/ballast/coordinator:0.5.0
         imagePullPolicy: Always
         name: mirror
         resources:
@@ -481,9 +481,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-controller
   namespace: team-a
 spec:
@@ -515,9 +515,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-coordinator
   namespace: team-a
 spec:
@@ -541,9 +541,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-kafka
   namespace: team-a
 spec:
@@ -588,9 +588,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-zookeeper
   namespace: team-a
 spec:
@@ -627,9 +627,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-test
   namespace: team-a
 spec:
@@ -697,9 +697,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-controller
   namespace: team-a
 spec:
@@ -717,9 +717,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-kafka
   namespace: team-a
 spec:
@@ -737,9 +737,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-zookeeper
   namespace: team-a
 spec:
@@ -757,9 +757,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
     release: prometheus
   name: orders
   namespace: team-a
@@ -779,9 +779,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-coordinator
   namespace: team-a
 rules:
@@ -938,9 +938,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-coordinator
   namespace: team-a
 roleRef:
@@ -960,9 +960,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-coordinator
   namespace: team-a
 spec:
@@ -987,9 +987,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-kafka
   namespace: team-a
 spec:
@@ -1021,9 +1021,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-kafka-bootstrap
   namespace: team-a
 spec:
@@ -1044,10 +1044,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     ballast.dev/listener-type: name
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-kafka-external
   namespace: team-a
 spec:
@@ -1068,10 +1068,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     ballast.dev/listener-type: nodeport
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-kafka-external-0
   namespace: team-a
 spec:
@@ -1090,10 +1090,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     ballast.dev/listener-type: nodeport
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-kafka-external-1
   namespace: team-a
 spec:
@@ -1112,10 +1112,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     ballast.dev/listener-type: nodeport
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-kafka-external-20
   namespace: team-a
 spec:
@@ -1134,10 +1134,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     ballast.dev/listener-type: name
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-kafka-proxied
   namespace: team-a
 spec:
@@ -1160,10 +1160,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     ballast.dev/listener-type: loadbalancer
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-kafka-public
   namespace: team-a
 spec:
@@ -1191,10 +1191,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     ballast.dev/listener-type: loadbalancer
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-kafka-public-0
   namespace: team-a
 spec:
@@ -1219,10 +1219,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     ballast.dev/listener-type: loadbalancer
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-kafka-public-1
   namespace: team-a
 spec:
@@ -1247,10 +1247,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     ballast.dev/listener-type: loadbalancer
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-kafka-public-20
   namespace: team-a
 spec:
@@ -1273,10 +1273,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     ballast.dev/listener-type: tlsroute
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-kafka-routed
   namespace: team-a
 spec:
@@ -1297,10 +1297,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     ballast.dev/listener-type: tlsroute
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-kafka-routed-0
   namespace: team-a
 spec:
@@ -1318,10 +1318,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     ballast.dev/listener-type: tlsroute
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-kafka-routed-1
   namespace: team-a
 spec:
@@ -1339,10 +1339,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     ballast.dev/listener-type: tlsroute
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-kafka-routed-20
   namespace: team-a
 spec:
@@ -1360,9 +1360,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-zookeeper
   namespace: team-a
 spec:
@@ -1398,9 +1398,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-coordinator
   namespace: team-a
 ---
@@ -1412,9 +1412,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
     release: prometheus
   name: orders
   namespace: team-a
@@ -1445,9 +1445,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-kafka
   namespace: team-a
 spec:
@@ -1759,11 +1759,11 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     ballast.dev/first-id: '20'
     ballast.dev/pool: large
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-kafka-large
   namespace: team-a
 spec:
@@ -2073,9 +2073,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-zookeeper
   namespace: team-a
 spec:
@@ -2116,7 +2116,7 @@ spec:
         - /usr/bin/ballast-agent
         command:
         - ballast-init
-        image: registry.example.com/ballast/node:0.4.0-kafka-3.8.1
+        image: registry.example.com/ballast/node:0.5.0-kafka-3.8.1
         imagePullPolicy: Always
         livenessProbe:
           failureThreshold: 6
@@ -2203,7 +2203,7 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.name
-        image: registry.example.com/ballast/node:0.4.0-kafka-3.8.1
+        image: registry.example.com/ballast/node:0.5.0-kafka-3.8.1
         imagePullPolicy: Always
         name: join
         resources:
@@ -2306,9 +2306,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-kafka-routed
   namespace: team-a
 spec:
@@ -2329,9 +2329,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-kafka-routed-0
   namespace: team-a
 spec:
@@ -2352,9 +2352,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-kafka-routed-1
   namespace: team-a
 spec:
@@ -2375,9 +2375,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-kafka-routed-20
   namespace: team-a
 spec:
@@ -2398,9 +2398,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-kafka-version.team-a
 spec:
   matchConstraints:
@@ -2442,9 +2442,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
     cost-center: orders
-    helm.sh/chart: ballast-0.4.0
+    helm.sh/chart: ballast-0.5.0
   name: orders-kafka-version.team-a
 spec:
   paramRef:

@@ -34,8 +34,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: ballast-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: ballast-0.5.0
   name: demo
   namespace: default
 ---
@@ -47,8 +47,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: ballast-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: ballast-0.5.0
   name: demo-coordinator
   namespace: default
 spec:
@@ -93,7 +93,7 @@ spec:
           value: /data
         - name: XDG_CACHE_HOME
           value: /tmp
-        image: ballast/coordinator:0.4.0
+        image: ballast/coordinator:0.5.0
         imagePullPolicy: Never
         livenessProbe:
           failureThreshold: 6
@@ -185,8 +185,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: ballast-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: ballast-0.5.0
   name: demo-controller
   namespace: default
 spec:
@@ -218,8 +218,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: ballast-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: ballast-0.5.0
   name: demo-coordinator
   namespace: default
 spec:
@@ -243,8 +243,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: ballast-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: ballast-0.5.0
   name: demo-kafka
   namespace: default
 spec:
@@ -281,8 +281,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: ballast-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: ballast-0.5.0
   name: demo-zookeeper
   namespace: default
 spec:
@@ -319,8 +319,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: ballast-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: ballast-0.5.0
   name: demo-test
   namespace: default
 spec:
@@ -339,7 +339,7 @@ spec:
     command:
     - sh
     - -euc
-    image: ballast/node:0.4.0-kafka-3.9.2
+    image: ballast/node:0.5.0-kafka-3.9.2
     imagePullPolicy: Never
     name: record
     resources:
@@ -381,8 +381,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: ballast-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: ballast-0.5.0
   name: demo-controller
   namespace: default
 spec:
@@ -400,8 +400,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: ballast-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: ballast-0.5.0
   name: demo-kafka
   namespace: default
 spec:
@@ -419,8 +419,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: ballast-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: ballast-0.5.0
   name: demo-zookeeper
   namespace: default
 spec:
@@ -438,8 +438,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: ballast-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: ballast-0.5.0
   name: demo-coordinator
   namespace: default
 rules:
@@ -576,8 +576,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: ballast-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: ballast-0.5.0
   name: demo-coordinator
   namespace: default
 roleRef:
@@ -597,8 +597,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: ballast-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: ballast-0.5.0
   name: demo-coordinator
   namespace: default
 spec:
@@ -623,8 +623,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: ballast-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: ballast-0.5.0
   name: demo-kafka
   namespace: default
 spec:
@@ -656,8 +656,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: ballast-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: ballast-0.5.0
   name: demo-kafka-bootstrap
   namespace: default
 spec:
@@ -678,8 +678,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: ballast-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: ballast-0.5.0
   name: demo-zookeeper
   namespace: default
 spec:
@@ -715,8 +715,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: ballast-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: ballast-0.5.0
   name: demo-coordinator
   namespace: default
 ---
@@ -732,8 +732,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: ballast-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: ballast-0.5.0
   name: demo-kafka
   namespace: default
 spec:
@@ -771,7 +771,7 @@ spec:
         - /usr/bin/ballast-agent
         command:
         - ballast-init
-        image: ballast/node:0.4.0-kafka-3.9.2
+        image: ballast/node:0.5.0-kafka-3.9.2
         imagePullPolicy: Never
         livenessProbe:
           failureThreshold: 6
@@ -854,7 +854,7 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.name
-        image: ballast/node:0.4.0-kafka-3.9.2
+        image: ballast/node:0.5.0-kafka-3.9.2
         imagePullPolicy: Never
         name: join
         resources:
@@ -955,8 +955,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: ballast-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: ballast-0.5.0
   name: demo-zookeeper
   namespace: default
 spec:
@@ -996,7 +996,7 @@ spec:
         - /usr/bin/ballast-agent
         command:
         - ballast-init
-        image: ballast/node:0.4.0-kafka-3.9.2
+        image: ballast/node:0.5.0-kafka-3.9.2
         imagePullPolicy: Never
         livenessProbe:
           failureThreshold: 6
@@ -1081,7 +1081,7 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.name
-        image: ballast/node:0.4.0-kafka-3.9.2
+        image: ballast/node:0.5.0-kafka-3.9.2
         imagePullPolicy: Never
         name: join
         resources:
