@@ -121,6 +121,7 @@ Result<OperationRequest> read_operation_request(const Json::Value& root) {
     TRY(request.supersede, view.boolean_or("supersede", false));
     TRY(request.accepts_scale, view.boolean_or("accept_scale", false));
     TRY(request.accepts_metadata_changes, view.boolean_or("accept_metadata_changes", false));
+    TRY(request.accepts_irreversible, view.boolean_or("accept_irreversible", false));
     if (request.work.kind == OperationKind::migrate) {
         const auto goal = parse_migration_goal(view.string("goal").value_or(""));
         if (!goal) {

@@ -36,6 +36,9 @@ Json::Value staged_plan_value(OperationKind kind, const StagedPlan& plan, const 
         out["refusal"]["message"] = refusal->message;
         return out;
     }
+    if (!plan.irreversible.empty()) {
+        out["irreversible"] = plan.irreversible;
+    }
     for (const auto& stage : stages_of(kind, goal)) {
         auto& entry = out["stages"].append(Json::objectValue);
         entry["name"] = std::string(stage.name);

@@ -20,6 +20,7 @@ void members(auto& json, Scale& request) {
     json.if_any("throttle", request.throttle);
     json.if_any("hosts", request.hosts);
     json.if_any("pools", request.pools);
+    json.if_any("accept_irreversible", request.accept_irreversible);
 }
 
 void members(auto& json, Scale::Details& details) {
@@ -31,6 +32,7 @@ void members(auto& json, KraftMigration& request) {
     json.required("goal", request.goal);
     json.if_any("allow_unavailable", request.allow_unavailable);
     json.if_any("accept_metadata_changes", request.accept_metadata_changes);
+    json.if_any("accept_irreversible", request.accept_irreversible);
     json.if_any("hosts", request.hosts);
 }
 
@@ -42,6 +44,7 @@ void members(auto& json, FeatureChange& change) {
 
 void members(auto& json, FinalizeUpgrade& request) {
     json.if_any("eligible_leaders", request.eligible_leaders);
+    json.if_any("accept_irreversible", request.accept_irreversible);
 }
 
 void members(auto& json, FinalizeUpgrade::Details& details) {

@@ -33,6 +33,7 @@ struct Scale {
     std::optional<Json::Value> throttle = {};  // It is "auto", or bytes per second.
     std::optional<NodeHosts> hosts = {};
     std::optional<Json::Value> pools = {};
+    std::optional<bool> accept_irreversible = {};
 
     struct Details {
         Names warnings = {};
@@ -45,6 +46,7 @@ struct KraftMigration {
     std::string goal;
     std::optional<bool> allow_unavailable = {};
     std::optional<bool> accept_metadata_changes = {};
+    std::optional<bool> accept_irreversible = {};
     std::optional<NodeHosts> hosts = {};
     using Details = NoDetails;
 };
@@ -58,6 +60,7 @@ struct FeatureChange {
 struct FinalizeUpgrade {
     static constexpr std::string_view kKind = "finalize-upgrade";
     std::optional<bool> eligible_leaders = {};
+    std::optional<bool> accept_irreversible = {};
 
     struct Details {
         Names left_disabled = {};

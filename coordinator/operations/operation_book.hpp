@@ -32,6 +32,7 @@ struct OperationRequest {
     std::string digest = {};  // of the request's body, if it has a key
     bool accepts_scale = false;
     bool accepts_metadata_changes = false;
+    bool accepts_irreversible = false;
     std::string warning = {};  // for the operation's history
     bool is_session = false;   // A browser session asks for it.
     // Whoever asks finds its operation again by this, so that the reason is only for people.

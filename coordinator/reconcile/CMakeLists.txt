@@ -1,6 +1,6 @@
 file(GLOB stages CONFIGURE_DEPENDS *_stages.cpp)
 ballast_library(coordinator_reconcile SOURCES cordons.cpp member_goals.cpp reconcile.cpp recovery_plan.cpp stage.cpp
-    maintenance_status.cpp ${stages}
+    irreversible.cpp maintenance_status.cpp ${stages}
   DEPS ballast_coordinator_operations ballast_coordinator_upkeep_rules)
 file(GLOB actions CONFIGURE_DEPENDS actions/*.cpp)
 ballast_library(coordinator_stage_actions IO SOURCES ${actions}

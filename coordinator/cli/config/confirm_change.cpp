@@ -45,12 +45,13 @@ Result<coordinator::Confirmations> confirm_change(bool may_lose, bool less_secur
 }
 
 Result<void> confirm_irreversible(std::string_view effect, bool yes, Terminal& terminal) {
-    if (yes || !terminal.can_ask() || terminal.confirm(effect, "yes")) {
+    if (yes || terminal.confirm(effect, "yes")) {
         return {};
     }
     return fail(ErrorKind::refused,
-                "the change was not confirmed, so nothing was changed: type yes at the prompt, or "
-                "add --yes",
+                fmt::format("{} The change was not confirmed, so nothing was changed: type yes at "
+                            "the prompt, or add --yes",
+                            effect),
                 "NOT_CONFIRMED");
 }
 

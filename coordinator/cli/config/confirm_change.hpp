@@ -25,8 +25,7 @@ OptionSpec allow_client_errors_option();
 Result<coordinator::Confirmations> confirm_change(bool may_lose, bool less_secure,
                                                   ConfirmFlags flags, Terminal& terminal);
 
-// Asks only on a terminal, because scripts have always run these commands without --yes. Errors:
-// refused.
+// `effect` is a sentence. Where nobody can be asked, only `yes` confirms it. Errors: refused.
 Result<void> confirm_irreversible(std::string_view effect, bool yes, Terminal& terminal);
 
 }  // namespace ballast::cli

@@ -87,9 +87,9 @@ int finalize_features(const FinalizeOptions& options, const ClusterChoice& choic
     }
     if (!options.dry_run) {
         const auto confirmed = confirm_irreversible(kNoDowngrade, options.yes || resumes, terminal);
-        return confirmed
-                   ? follow_finalize(request, details->changes, options.waiting, choice, terminal)
-                   : report_error(terminal, confirmed.error());
+        return confirmed ? follow_finalize(with_irreversible_accepted(request, *plan),
+                                           details->changes, options.waiting, choice, terminal)
+                         : report_error(terminal, confirmed.error());
     }
     record_changes(details->changes, terminal);
     for (const auto& change : details->changes) {

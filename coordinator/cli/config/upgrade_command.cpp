@@ -33,7 +33,8 @@ Result<std::string> version_before(const Coordinator& coordinator) {
 int apply_upgrade_step(const std::string& assignment, const Reader& read,
                        const ClusterChoice& choice, Terminal& terminal,
                        std::string_view when_done = {}) {
-    const auto options = read_apply_options(read, {.file = {}, .set = {assignment}});
+    auto options = read_apply_options(read, {.file = {}, .set = {assignment}});
+    options.is_final = when_done == kUpgradeIsFinal;
     const int code = run_apply(options, choice, terminal);
     if (code != kExitDone || terminal.result().get("changes", Json::Value()).empty()) {
         return code;
@@ -145,7 +146,8 @@ CommandSpec upgrade_finalize_spec() {
             "In KRaft mode, raises metadata.version and the other feature levels one at a time, "
             "without a restart. With ZooKeeper, raises the inter-broker protocol version, which "
             "takes another rolling restart of the brokers. You cannot downgrade Kafka afterwards. "
-            "The command asks first on a terminal. In KRaft mode, it waits unless you add "
+            "The command asks first; without a terminal, it needs --yes. In KRaft mode, it waits "
+            "unless you add "
             "--no-wait.",
         .options = std::move(options),
         .operation = kUpgradeOperation,

@@ -88,6 +88,13 @@ Result<void> check_staged_plan(const Json::Value& plan) {
                 refusal["message"].asString(), refusal["code"].asString());
 }
 
+Json::Value with_irreversible_accepted(Json::Value request, const Json::Value& plan) {
+    if (plan.isMember("irreversible")) {
+        request["accept_irreversible"] = true;
+    }
+    return request;
+}
+
 Json::Value unfinished_operation(const Json::Value& request, const ClusterChoice& choice) {
     const auto answer = ask(choice, {.target = "/v1/operations"}).value_or(Json::Value());
     for (const auto& operation : answer["operations"]) {

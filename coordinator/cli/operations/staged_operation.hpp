@@ -21,6 +21,9 @@ Result<Json::Value> plan_staged(const Json::Value& request, const ClusterChoice&
 // Why that plan cannot start now: its refusal, or OPERATION_ACTIVE.
 Result<void> check_staged_plan(const Json::Value& plan);
 
+// Adds the consent that the plan asks for, once the user has given it.
+Json::Value with_irreversible_accepted(Json::Value request, const Json::Value& plan);
+
 // The unfinished operation that an earlier request with the same subject started, or null.
 Json::Value unfinished_operation(const Json::Value& request, const ClusterChoice& choice);
 

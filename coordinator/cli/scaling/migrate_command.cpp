@@ -170,7 +170,7 @@ int Migration::run() const {
         return report_error(terminal, written.error());
     }
     const int ended = run_operation(
-        {.request = *asked,
+        {.request = with_irreversible_accepted(*asked, *plan),
          .waiting = options.waiting.followed_by(needs_bundles(*plan) ? kRunAgain : "")},
         choice, terminal);
     if (ended == kExitDone && !options.waiting.waits()) {

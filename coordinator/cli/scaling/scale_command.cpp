@@ -119,7 +119,7 @@ Result<void> confirm_scale(const ScaleOptions& options, const Json::Value& reque
         TRY_VOID(check_waits(options.waiting.by_default(), kWritesBundles));
     }
     // A no would not stop an operation that has begun.
-    if (!terminal.can_ask() || !unfinished_operation(request, choice).isNull()) {
+    if (!unfinished_operation(request, choice).isNull()) {
         return {};
     }
     if (const auto leaving = nodes_of_goal(plan, "leaving"); options.purge && !leaving.empty()) {
@@ -151,7 +151,7 @@ int carry_out_scale(const ScaleOptions& options, const Json::Value& request,
     const bool ends_with_bundles = needs_bundles(plan) && !plan["goal"]["leaving"].empty();
     const auto waiting =
         options.waiting.by_default().followed_by(ends_with_bundles ? kRunAgain : "");
-    const int code = run_operation({.request = request,
+    const int code = run_operation({.request = with_irreversible_accepted(request, plan),
                                     .waiting = waiting,
                                     .is_enough = waiting.choice ? IsEnough() : is_rebalancing},
                                    choice, terminal);
@@ -299,7 +299,7 @@ CommandSpec scale_spec() {
                 .unavailable_help =
                     "When leaving combined mode, also restart brokers with partitions that can "
                     "never spare a replica"},
-        .confirms = "Do not ask before --purge, or before leaving combined mode",
+        .confirms = "Confirm --purge, or leaving combined mode; required without a terminal",
         .examples = {{"ballast scale kafka 5 --wait",
                       "Scale out to 5 brokers and wait for the rebalance"},
                      {"ballast scale kafka 3", "Scale down to 3 brokers"},

@@ -14,6 +14,7 @@
 #include "coordinator/reconcile/gate/migration_gate.hpp"
 #include "coordinator/reconcile/gate/rebalance_gate.hpp"
 #include "coordinator/reconcile/gate/staged_gate.hpp"
+#include "coordinator/reconcile/irreversible.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -87,6 +88,14 @@ net::awaitable<Gated<Operation>> settle_and_begin(GateParts& parts, OperationReq
         CO_TRY(wanted, co_await settle_rebalance(parts, std::move(wanted)));
     } else if (kind == OperationKind::drain && parts.disk_use) {
         CO_TRY_VOID(co_await check_cordons(parts, wanted.work.options.nodes));
+    }
+    if (wanted.staged || kind == OperationKind::migrate) {
+        const auto present = co_await parts.document();
+        if (const auto may = present ? check_reversible_or_accepted(wanted, *present)
+                                     : std::unexpected(present.error());
+            !may) {
+            co_return refused(may.error());
+        }
     }
     CO_TRY(auto begun, co_await parts.operations.begin(std::move(wanted)));
     co_await record_replication_factors(parts, begun.operation);

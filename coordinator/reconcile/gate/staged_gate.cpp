@@ -7,6 +7,7 @@
 #include "coordinator/operations/outdated.hpp"
 #include "coordinator/reconcile/gate/migration_gate.hpp"
 #include "coordinator/reconcile/gate/rebalance_gate.hpp"
+#include "coordinator/reconcile/irreversible.hpp"
 #include "coordinator/reconcile/log_dir_stages.hpp"
 #include "coordinator/reconcile/reconcile.hpp"
 
@@ -70,6 +71,10 @@ net::awaitable<Result<StagedPlan>> plan_staged(GateParts& parts, OperationReques
     CO_TRY_VOID(co_await with_action_context(parts, [&](const ActionContext& context) {
         plan.control = context.instances.control;
         prepared = prepare_goal(wanted.work.kind, context, request);
+        if (prepared && !prepared->refusal) {
+            plan.irreversible =
+                irreversible_effect(wanted.work.kind, prepared->goal, context.document);
+        }
     }));
     CO_TRY(plan.prepared, std::move(prepared));
     if (!plan.prepared.refusal) {

@@ -9,6 +9,7 @@ namespace ballast::coordinator {
 struct StagedPlan {
     PreparedGoal prepared;
     NodeControl control = NodeControl::coordinator;
+    std::string irreversible = {};  // as irreversible_effect()
 };
 
 // Runs the work on a worker thread. Errors: those of GateParts::administer and of the platform.

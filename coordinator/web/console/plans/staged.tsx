@@ -15,11 +15,12 @@ type Details = {
 
 const clusterName = (): string => latest.snapshot?.health.cluster ?? "yes";
 
-/** `danger` says what cannot be undone. Accepting the loss of records is left to the CLI. */
+/** `danger` names a risk that the plan does not. Accepting the loss of records is left to the CLI. */
 async function previewStages(request: OperationRequest, danger?: string): Promise<Preview> {
-  const { goal, stages, refusal, blocked_by, ...plan } = await post<StagedPlan>("/v1/plan/operation", request);
+  const plan = await post<StagedPlan>("/v1/plan/operation", request);
+  const { goal, stages, refusal, blocked_by, irreversible } = plan;
   const details: Details = plan.details ?? {};
-  const risk = danger ?? (goal.leaving.length > 0 && "This removes nodes from the cluster.");
+  const risk = irreversible ?? danger ?? (goal.leaving.length > 0 && "This removes nodes from the cluster.");
   return {
     summary: (
       <>
@@ -41,7 +42,7 @@ async function previewStages(request: OperationRequest, danger?: string): Promis
     ],
     refusals: [refusal?.message, blocked_by && `${blocked_by} has not finished`].flatMap((why) => why || []),
     mustType: risk ? clusterName() : undefined,
-    run: starter(request),
+    run: starter(irreversible ? ({ ...request, accept_irreversible: true } as OperationRequest) : request),
   };
 }
 
@@ -49,10 +50,7 @@ const migration: Change = {
   label: "KRaft migration",
   fields: [{ name: "goal", label: "Step", choices: ["kraft", "revert", "finalize"] }, REASON],
   preview: ({ goal, reason }) =>
-    previewStages(
-      { kind: "kraft-migration", goal: goal as KraftMigrationRequest["goal"], reason },
-      goal === "finalize" ? "This stops ZooKeeper. The migration cannot be reverted afterwards." : undefined,
-    ),
+    previewStages({ kind: "kraft-migration", goal: goal as KraftMigrationRequest["goal"], reason }),
 };
 
 export const stagedChanges = (): Change[] => [
@@ -73,7 +71,7 @@ export const stagedChanges = (): Change[] => [
   },
   {
     label: "Finalize upgrade",
-    preview: () => previewStages({ kind: "finalize-upgrade" }, "Kafka cannot be downgraded afterwards."),
+    preview: () => previewStages({ kind: "finalize-upgrade" }),
   },
   ...(hasZooKeeper() ? [migration] : []),
 ];
