@@ -2,48 +2,21 @@
 
 #include <fmt/format.h>
 #include "common/base/json.hpp"
-#include "common/base/text.hpp"
 #include "common/http/target.hpp"
+#include "coordinator/agents/jmx_beans.hpp"
 
 namespace ballast::coordinator {
 namespace {
 
-constexpr int kMostTrafficPages = 50;
-
-// Returns where the next page begins, or nothing after the last one.
-Result<std::string> add_traffic_page(std::string_view text, TopicTraffic& traffic) {
-    TRY(const auto root, parse_json(text, {.bytes = std::size_t{16} << 20U}));
-    TRY(const auto beans, JsonView(root).objects("beans"));
-    for (Json::ArrayIndex i = 0; i < beans.size(); ++i) {
-        TRY(const auto name, beans[i].string("name"));
-        TRY_VOID(beans[i].objects("attributes"));
-        const auto& rate = root["beans"][i]["attributes"][0]["value"];
-        for (const auto property : split(name, ',')) {
-            if (constexpr std::string_view kKey = "topic="; property.starts_with(kKey)) {
-                traffic[std::string(property.substr(kKey.size()))] +=
-                    rate.isNumeric() ? rate.asDouble() : 0;
-            }
-        }
-    }
-    return JsonView(root).string_or("next", "");
-}
-
 boost::asio::awaitable<Result<void>> add_meter(agent_api::Agent& agent, const char* meter,
                                                TopicTraffic& traffic,
                                                std::chrono::milliseconds limit) {
-    std::map<std::string, std::string> query{
-        {"pattern", fmt::format("kafka.server:type=BrokerTopicMetrics,name={},*", meter)},
-        {"attribute", "OneMinuteRate"},
-        {"limit", "2000"}};
-    for (int page = 0; page < kMostTrafficPages; ++page) {
-        CO_TRY(const auto text,
-               co_await agent.ask({.target = http::make_target("/v1/jmx", query)}, limit));
-        CO_TRY(query["after"], add_traffic_page(text, traffic));
-        if (query["after"].empty()) {
-            co_return Result<void>{};
-        }
-    }
-    co_return fail(ErrorKind::invalid, "the broker reports the traffic of too many topics");
+    return visit_beans(agent, fmt::format("kafka.server:type=BrokerTopicMetrics,name={},*", meter),
+                       "OneMinuteRate", limit, [&traffic](const VisitedBean& bean) {
+                           if (const auto topic = bean.property("topic"); !topic.empty()) {
+                               traffic[std::string(topic)] += bean.number("OneMinuteRate");
+                           }
+                       });
 }
 
 }  // namespace

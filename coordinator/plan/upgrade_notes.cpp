@@ -4,6 +4,8 @@
 
 #include <array>
 
+#include "coordinator/plan/outdated_clients.hpp"
+
 namespace ballast::coordinator {
 namespace {
 
@@ -25,15 +27,13 @@ constexpr std::array kNewDefaults{
 
 std::vector<std::string> upgrade_notes(const document::Document& from,
                                        const document::Document& to) {
-    if (!document::knows_zookeeper(from.kafka.version) ||
-        document::knows_zookeeper(to.kafka.version)) {
+    if (!is_upgrade_to_kafka_4(from, to)) {
         return {};
     }
     std::vector<std::string> notes{
-        "Kafka 4 rejects clients older than Kafka 2.1; run `ballast jmx kafka-0 "
-        "'kafka.network:name=DeprecatedRequestsPerSec,*'` to find affected clients",
-        "Kafka 4 rejects SCRAM authentication from librdkafka before 2.6.1, which kcat and "
-        "Confluent's Python, Go and .NET clients use; upgrade those clients first",
+        "Kafka 4 rejects clients older than Kafka 2.1, and SCRAM authentication from librdkafka "
+        "before 2.6.1; Ballast sees only the clients that use a running cluster now, so check "
+        "those that run rarely",
         "Kafka 4 requires Java 17 and uses Log4j 2; custom Log4j 1 appenders may not load"};
     const auto& config = to.kafka.config;
     for (const auto& [key, change] : kNewDefaults) {

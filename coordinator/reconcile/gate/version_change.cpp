@@ -9,8 +9,10 @@
 
 #include "common/base/text.hpp"
 #include "common/cluster/roles.hpp"
+#include "coordinator/agents/client_software.hpp"
 #include "coordinator/agents/version_facts.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/outdated_clients.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -59,11 +61,26 @@ net::awaitable<bool> is_finalized_on_disks(GateParts& parts, document::Document 
     co_return not_raised <= controllers.size() / 2;
 }
 
-net::awaitable<Result<std::vector<kafka::DynamicConfig>>> read_dynamic_configs(GateParts& parts) {
+std::vector<NodeView> copy_of_serving_brokers(const GateParts& parts) {
     auto brokers = copy_of_nodes(parts).nodes;
     std::erase_if(brokers, [](const NodeView& node) {
         return node.role != ballast::Role::kafka || !node.heard || node.state != "SERVING";
     });
+    return brokers;
+}
+
+net::awaitable<Result<void>> add_clients_of(agent_api::Agent& agent,
+                                            std::vector<ConnectedClient>& connected,
+                                            std::vector<DeprecatedRequest>& requests) {
+    CO_TRY(auto open, co_await read_connected_clients(agent, kVersionQuestion));
+    CO_TRY(auto sent, co_await read_deprecated_requests(agent, kVersionQuestion));
+    std::ranges::move(open, std::back_inserter(connected));
+    std::ranges::move(sent, std::back_inserter(requests));
+    co_return Result<void>{};
+}
+
+net::awaitable<Result<std::vector<kafka::DynamicConfig>>> read_dynamic_configs(GateParts& parts) {
+    const auto brokers = copy_of_serving_brokers(parts);
     if (brokers.empty()) {
         co_return fail(ErrorKind::unreachable, "no broker is serving");
     }
@@ -104,6 +121,35 @@ net::awaitable<VersionCheck> check_running_cluster(GateParts& parts, document::D
         "when `ballast health` shows that the brokers are serving",
         to.kafka.version, configs.error().message));
     co_return check;
+}
+
+net::awaitable<std::vector<std::string>> find_clients_cut_off(GateParts& parts,
+                                                              document::Document from,
+                                                              document::Document to) {
+    if (!is_upgrade_to_kafka_4(from, to)) {
+        co_return std::vector<std::string>{};
+    }
+    std::vector<ConnectedClient> connected;
+    std::vector<DeprecatedRequest> requests;
+    std::string unknown;
+    for (const auto& broker : copy_of_serving_brokers(parts)) {
+        auto* const agent = parts.agent(broker.name);
+        if (agent == nullptr) {
+            continue;
+        }
+        // One silent broker decides the answer, and each further one would delay it.
+        if (const auto added = co_await add_clients_of(*agent, connected, requests); !added) {
+            unknown = fmt::format(
+                "it is not known whether {} has clients that Kafka 4 rejects ({}); try again",
+                broker.name, added.error().message);
+            break;
+        }
+    }
+    auto lines = clients_cut_off_by(to, connected, requests);
+    if (!unknown.empty()) {
+        lines.push_back(std::move(unknown));
+    }
+    co_return lines;
 }
 
 net::awaitable<std::vector<std::string>> find_missing_installations(GateParts& parts,

@@ -20,6 +20,12 @@ boost::asio::awaitable<VersionCheck> check_running_cluster(GateParts& parts,
                                                            document::Document from,
                                                            document::Document to);
 
+// One sentence for each client that the brokers see and that Kafka 4 would cut off, and for each
+// serving broker that does not say. It is empty for any other change.
+boost::asio::awaitable<std::vector<std::string>> find_clients_cut_off(GateParts& parts,
+                                                                      document::Document from,
+                                                                      document::Document to);
+
 // One line for each group of nodes that lacks this version. Nodes that do not answer are left out:
 // each node checks again before it stops.
 boost::asio::awaitable<std::vector<std::string>> find_missing_installations(GateParts& parts,
