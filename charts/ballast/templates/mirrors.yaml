@@ -29,6 +29,9 @@ spec:
             {{- if .sourceSecret }}
             - --command-config=/source/client.properties
             {{- end }}
+            {{- if .ignoreFreeSpace }}
+            - --ignore-free-space
+            {{- end }}
             {{- if .targetSecret }}
             - --target-config=/etc/kafka/client.properties
             {{- else }}
