@@ -65,7 +65,7 @@ TEST_F(Upgrade, HasAWayBackUntilItIsFinalAndClientsGoOn) {
     expect_done("operations", {"watch"});
     expect_version("3.8.1");
     expect_done("upgrade", {"--to", "3.9.2", "--wait"});
-    expect_done("upgrade", {"finalize", "--wait"});
+    expect_done("upgrade", {"finalize", "--yes", "--wait"});
     expect_version("3.9.2");
     const auto back = cluster().ballast("upgrade", {"--to", "3.8.1"});
     EXPECT_EQ(back.exit_code, 4) << back.out;

@@ -4,7 +4,7 @@
 finalized_kafka() {
   start_clients
   check "Kafka is upgraded" helm_waits upgrade --set "kafka.version=$other_kafka"
-  check "and finalized" ballast upgrade finalize
+  check "and finalized" ballast upgrade finalize --yes
   check "which the coordinator records" says "^${other_kafka%.*}\$" \
     kube get configmap demo-born -o 'jsonpath={.data.oldest-kafka}'
   check "clients notice nothing" clients_noticed_nothing
