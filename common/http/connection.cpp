@@ -158,6 +158,10 @@ class ConnectionLoop {
             stream_.close();
             co_return;
         }
+        if (activity_.is_turned_away) {
+            co_await turn_away();
+            co_return;
+        }
         peer_ = stream_.peer();
         activity_.known = peer_.role != Role::none;
         bool more = true;
@@ -194,6 +198,20 @@ class ConnectionLoop {
         CO_TRY(const auto size, co_await stream_.read_some(bytes, limit));
         parser_.append(std::string_view(bytes.data(), size));
         co_return size > 0;
+    }
+
+    // Clients expect no response before they have begun their request.
+    net::awaitable<void> turn_away() {
+        if (const auto has_begun = co_await read_more(options_.handshake);
+            has_begun && *has_begun) {
+            auto busy = error_response(503, kBusy,
+                                       "the server has too many connections, so this request was "
+                                       "not processed; close idle connections, or try again");
+            busy.headers.emplace_back("Retry-After", "1");
+            co_await respond(std::move(busy), false);
+            co_await drain();
+        }
+        co_await stream_.shutdown(kLastWords);
     }
 
     net::awaitable<Incoming> next(bool first) {

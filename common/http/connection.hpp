@@ -16,6 +16,7 @@ struct Activity {
     bool stopping = false;   // the answer under way is the last
     // The peer showed a role; on a port that is open to all, a request that is taken there.
     bool known = false;
+    bool is_turned_away = false;  // The server has no room for it, and only says so.
 };
 
 // Serves requests until either side ends; then the stream is closed. Never throws on what a peer

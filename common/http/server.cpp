@@ -73,8 +73,8 @@ struct Server::State {
           grace(executor) {}
 
     // Its own coroutine per connection; the entry in the list goes when it has ended.
-    static void start(const std::shared_ptr<State>& state, tcp::socket socket,
-                      std::string address) {
+    static void start(const std::shared_ptr<State>& state, tcp::socket socket, std::string address,
+                      bool has_room) {
         set_socket_options(socket);
         std::shared_ptr<Stream> stream =
             state->context ? make_tls_stream(std::move(socket), state->context, Side::server)
@@ -82,6 +82,7 @@ struct Server::State {
         const auto entry = state->connections.emplace(state->connections.end());
         entry->address = std::move(address);
         entry->stream = stream;
+        entry->activity->is_turned_away = !has_room;
         net::co_spawn(
             state->executor,
             serve_connection(std::move(stream), state->router, state->options, entry->activity),
@@ -104,7 +105,7 @@ struct Server::State {
         Connection* stranger = nullptr;
         Connection* stranger_of_peer = nullptr;
         for (auto& one : connections) {
-            if (one.activity->stopping) {
+            if (one.activity->stopping || one.activity->is_turned_away) {
                 continue;
             }
             const bool is_of_peer = one.address == address;
@@ -127,6 +128,17 @@ struct Server::State {
         return leaves != nullptr;
     }
 
+    // Connections that only wait for their refusal have a limit of their own, and the oldest goes.
+    void make_room_to_refuse() {
+        constexpr std::ptrdiff_t kMostTurnedAway = 64;
+        const auto waits = [](const Connection& one) {
+            return one.activity->is_turned_away && !one.activity->stopping;
+        };
+        if (std::ranges::count_if(connections, waits) >= kMostTurnedAway) {
+            end(*std::ranges::find_if(connections, waits));
+        }
+    }
+
     static void admit(const std::shared_ptr<State>& state, tcp::socket socket) {
         boost::system::error_code code;
         const auto peer = socket.remote_endpoint(code);
@@ -134,9 +146,11 @@ struct Server::State {
             return;  // it has gone already
         }
         auto address = address_of(peer);
-        if (state->make_room_for(address)) {
-            start(state, std::move(socket), std::move(address));
+        const bool has_room = state->make_room_for(address);
+        if (!has_room) {
+            state->make_room_to_refuse();
         }
+        start(state, std::move(socket), std::move(address), has_room);
     }
 
     static net::awaitable<void> accept_all(std::shared_ptr<State> state) {

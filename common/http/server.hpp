@@ -14,9 +14,12 @@
 
 namespace ballast::http {
 
+// The code of the response 503 to a connection for which there is no room. No handler has run.
+inline constexpr const char* kBusy = "BUSY";
+
 struct ServerOptions {
     // For one more, the oldest goes whose peer showed no role (on a port that is open to all: sent
-    // no request); where there is none, the new one is closed at once.
+    // no request); where there is none, the new one is answered with kBusy and closed.
     std::size_t connections = 64;
     std::size_t connections_per_address = 16;  // likewise, of one peer
     std::size_t header_limit = std::size_t{8} << 10U;

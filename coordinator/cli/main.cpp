@@ -8,6 +8,7 @@
 
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/context_commands.hpp"
+#include "coordinator/cli/client/coordinator_absence.hpp"
 #include "coordinator/cli/frame/args.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/help.hpp"
@@ -41,7 +42,7 @@ int run_command(const Invocation& invocation, const std::vector<std::string>& wo
     if (invocation.collects_result) {
         terminal.collect_result();
     }
-    const ClusterChoice choice{invocation.name, invocation.dir};
+    const ClusterChoice choice{invocation.name, invocation.dir, say_acting_directly_once(terminal)};
     complete_suggestions(choice, terminal);
     if (const auto meant = check_bootstrap(invocation.bootstrap, choice); !meant) {
         return report_error(terminal, meant.error());

@@ -9,6 +9,7 @@
 #include "common/http/target.hpp"
 #include "coordinator/admin/admin_route.hpp"
 #include "coordinator/admin/agents.hpp"
+#include "coordinator/cli/client/coordinator_absence.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/mirror/mirror_routes.hpp"
 #include "coordinator/state/cluster_index.hpp"
@@ -49,6 +50,25 @@ Result<RoutedCall> route_call(const AdminCall& call) {
                                   .peer = {.name = "operator", .role = http::Role::operator_}}};
 }
 
+Result<Json::Value> call_coordinator(const ClusterFolder& folder, const AdminCall& call,
+                                     const RoutedCall& routed) {
+    constexpr std::chrono::seconds kAnswerTravels{2};
+    const auto& route = routed.route->api.route;
+    TRY(const auto coordinator, find_coordinator(folder));
+    // A frozen coordinator must not be left with a change that it makes when it wakes up.
+    TRY_VOID(check_coordinator_responds(coordinator));
+    auto served = ask_coordinator(coordinator,
+                                  {.method = call.method,
+                                   .target = http::make_target(call.path, call.query),
+                                   .body = routed.request.body,
+                                   .only_reads = call.method == "GET" || route.only_reads},
+                                  route.deadline + kAnswerTravels);
+    if (!served && agent_api::lacks_route(served.error(), call.path)) {
+        return std::unexpected(outdated_coordinator());
+    }
+    return served;
+}
+
 }  // namespace
 
 Result<AdminCluster> direct_cluster(const ClusterChoice& choice) {
@@ -65,28 +85,16 @@ Result<AdminCluster> direct_cluster(const ClusterChoice& choice) {
 }
 
 Result<Json::Value> call_admin(const ClusterChoice& choice, const AdminCall& call) {
-    constexpr std::chrono::seconds kAnswerTravels{2};
     TRY(const auto folder, find_cluster(choice.name, choice.dir));
     TRY(const auto routed, route_call(call));
-    const auto& route = routed.route->api.route;
-    const bool only_reads = call.method == "GET" || route.only_reads;
-    // A frozen or unreachable coordinator must not hold up a command for the route's deadline.
-    const auto coordinator = find_coordinator(folder);
-    const auto alive = check_coordinator_responds(coordinator);
-    if (alive) {
-        auto served = ask_coordinator(*coordinator,
-                                      {.method = call.method,
-                                       .target = http::make_target(call.path, call.query),
-                                       .body = routed.request.body,
-                                       .only_reads = only_reads},
-                                      route.deadline + kAnswerTravels);
-        if (served || !agent_api::lacks_route(served.error(), call.path)) {
-            return served;
-        }
+    const auto absence = coordinator_absence(folder);
+    if (!absence) {
+        return call_coordinator(folder, call, routed);
     }
     if (is_attached(folder) || (routed.route->needs_coordinator_state && runs_elsewhere(folder))) {
-        return std::unexpected(alive ? outdated_coordinator() : alive.error());
+        return std::unexpected(*absence);
     }
+    choice.on_acting_directly(*absence);
     TRY(const auto cluster, direct_cluster(choice));
     TRY_VOID(coordinator::check_query(routed.route->api.query, routed.request));
     TRY(auto direct, call_route(*routed.route, cluster, routed.request));

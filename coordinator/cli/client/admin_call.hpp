@@ -1,5 +1,5 @@
-// Sends an administrative request to the coordinator. If no coordinator runs, or it is too old to
-// have the route, the CLI runs the same handler itself and talks to the agents directly.
+// Sends an administrative request to the coordinator. Only if that is absent, the CLI says so, runs
+// the same handler itself and talks to the agents directly.
 #pragma once
 
 #include <json/value.h>
@@ -21,7 +21,7 @@ struct AdminCall {
 };
 
 // A change is never sent twice. Errors: those of find_cluster(), of the route, and unreachable if
-// the coordinator stops responding after it received a change or if only it can serve the route.
+// the coordinator is busy or slow, or if it is absent and only it can serve the route.
 Result<Json::Value> call_admin(const ClusterChoice& choice, const AdminCall& call);
 
 // The cluster as the CLI's own directory describes it, for direct access to the agents.

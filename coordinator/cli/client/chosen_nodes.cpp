@@ -42,16 +42,7 @@ Result<void> copy_changed_members(const ClusterFolder& folder) {
 // The agents' list can be older than the workstation's, so this removes and stores nothing.
 std::vector<NodeIdentity> with_members_from_agents(std::vector<NodeIdentity> nodes,
                                                    const agent_api::Agents& agents) {
-    const auto ask = [](agent_api::Agent& agent, std::size_t /*index*/) {
-        return agent_api::ask_desired_state(agent, std::chrono::seconds{1});
-    };
-    DesiredState newest;
-    for (auto& state : agent_api::ask_each<DesiredState>(agents, nodes, ask)) {
-        if (state && state->generation > newest.generation) {
-            newest = *std::move(state);
-        }
-    }
-    const auto members = parse_cluster_nodes(newest.members);
+    const auto members = parse_cluster_nodes(newest_desired_state(nodes, agents).members);
     if (!members) {
         return nodes;
     }
@@ -66,6 +57,20 @@ std::vector<NodeIdentity> with_members_from_agents(std::vector<NodeIdentity> nod
 }
 
 }  // namespace
+
+DesiredState newest_desired_state(const std::vector<NodeIdentity>& nodes,
+                                  const agent_api::Agents& agents) {
+    const auto ask = [](agent_api::Agent& agent, std::size_t /*index*/) {
+        return agent_api::ask_desired_state(agent, std::chrono::seconds{1});
+    };
+    DesiredState newest;
+    for (auto& state : agent_api::ask_each<DesiredState>(agents, nodes, ask)) {
+        if (state && state->generation > newest.generation) {
+            newest = *std::move(state);
+        }
+    }
+    return newest;
+}
 
 Result<std::vector<NodeIdentity>> current_nodes(const ClusterFolder& folder) {
     if (!is_on_machines(folder) || copy_changed_members(folder)) {

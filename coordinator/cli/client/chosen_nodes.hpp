@@ -4,7 +4,9 @@
 #include <string>
 #include <vector>
 
+#include "common/agent_api/agent.hpp"
 #include "common/base/result.hpp"
+#include "common/cluster/desired_state.hpp"
 #include "common/cluster/node_identity.hpp"
 #include "coordinator/cli/client/cluster_choice.hpp"
 #include "coordinator/cli/output/terminal.hpp"
@@ -31,5 +33,9 @@ Result<ChosenNodes> find_nodes_of(const ClusterChoice& choice,
 // `bootstrap` as people give it to Kafka's tools; empty: not given. This machine, or one of the
 // cluster's brokers, is right. Errors: invalid for others.
 Result<void> check_bootstrap(const std::string& bootstrap, const ClusterChoice& choice);
+
+// The newest one that an agent has. Its generation is 0 if no agent answers.
+DesiredState newest_desired_state(const std::vector<NodeIdentity>& nodes,
+                                  const agent_api::Agents& agents);
 
 }  // namespace ballast::cli

@@ -4,6 +4,9 @@
 
 #include <utility>
 
+#include "coordinator/admin/agents.hpp"
+#include "coordinator/cli/client/chosen_nodes.hpp"
+#include "coordinator/cli/client/coordinator_absence.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/state/cluster_index.hpp"
 #include "coordinator/state/helm_release.hpp"
@@ -65,12 +68,21 @@ Result<document::Document> read_revision(const Json::Value& revision) {
 
 Result<document::Document> latest_known_document(const ClusterChoice& choice,
                                                  const ClusterFolder& folder) {
-    if (is_on_machines(folder)) {
-        if (auto current = document_in_force(choice)) {
-            return current;
-        }
+    if (!is_on_machines(folder)) {
+        return read_cluster_document(folder);
     }
-    return read_cluster_document(folder);
+    if (!coordinator_absence(folder)) {
+        return document_in_force(choice);
+    }
+    TRY(const auto nodes, read_nodes(folder));
+    TRY(const auto agents, agents_of(folder));
+    const auto newest = newest_desired_state(nodes, agents);
+    if (newest.generation == 0) {
+        return read_cluster_document(folder);
+    }
+    auto stored = document::read_accepted(newest.configuration, "the nodes' configuration");
+    return stored ? Result<document::Document>(*std::move(stored))
+                  : fail(ErrorKind::invalid, document::to_lines(stored.error()));
 }
 
 }  // namespace ballast::cli

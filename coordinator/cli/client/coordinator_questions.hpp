@@ -35,8 +35,8 @@ Result<document::Document> document_in_force(const ClusterChoice& choice);
 Result<Json::Value> get_revision(const Coordinator& coordinator, int number);
 Result<document::Document> read_revision(const Json::Value& revision);
 
-// On machines, `apply` does not update the operator's copy of the configuration, so that copy is
-// only used if the coordinator does not answer.
+// On machines, `apply` does not update the operator's copy of the configuration. So this asks the
+// coordinator, and if that is absent, the agents. The copy is used only if none of them answers.
 Result<document::Document> latest_known_document(const ClusterChoice& choice,
                                                  const ClusterFolder& folder);
 

@@ -6,6 +6,7 @@
 #include "coordinator/admin/support/agent_log_source.hpp"
 #include "coordinator/admin/support/event_file_source.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
+#include "coordinator/cli/client/coordinator_absence.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/logs/coordinator_log_source.hpp"
 #include "coordinator/cli/logs/event_line.hpp"
@@ -36,8 +37,8 @@ class EventSource final : public LogSource {
 
 // The coordinator's files are on another host, so without a warning its events would just be
 // absent.
-void warn_of_missing_events(const Result<Coordinator>& coordinator, Terminal& terminal) {
-    const auto served = CoordinatorLogSource(coordinator, "events", nullptr)
+void warn_of_missing_events(const ClusterFolder& folder, Terminal& terminal) {
+    const auto served = CoordinatorLogSource(folder, "events", nullptr)
                             .read({.name = kCoordinatorEvents}, {.since = "1s"},
                                   [](std::string_view) { return true; }, {});
     if (!served) {
@@ -65,7 +66,7 @@ int run_events(const Reader& read, const ClusterChoice& choice, Terminal& termin
     if (read.all_arguments().empty() && (coordinator || has_files)) {
         nodes.push_back({.name = kCoordinatorEvents});
         if (!has_files && runs_elsewhere(folder)) {
-            warn_of_missing_events(coordinator, terminal);
+            warn_of_missing_events(folder, terminal);
         }
     }
     const auto agent = is_attached(folder) ? std::unique_ptr<LogSource>()
@@ -76,7 +77,11 @@ int run_events(const Reader& read, const ClusterChoice& choice, Terminal& termin
     const SystemClock clock;
     EventFileSource files(folder, clock);
     EventSource direct(*agent ? **agent : files, files);
-    CoordinatorLogSource source(coordinator, "events", &direct);
+    if (const auto absence = coordinator_absence(folder);
+        absence && absence->code != kClusterStopped && !is_attached(folder)) {
+        choice.on_acting_directly(*absence);
+    }
+    CoordinatorLogSource source(folder, "events", &direct);
     std::size_t width = 0;
     for (const NodeIdentity& node : nodes) {
         width = std::max(width, display_width(node.name));

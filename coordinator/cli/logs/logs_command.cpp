@@ -7,6 +7,7 @@
 #include "common/jvm_options/blind_options.hpp"
 #include "coordinator/admin/support/agent_log_source.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
+#include "coordinator/cli/client/coordinator_absence.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/logs/coordinator_log_source.hpp"
 #include "coordinator/cli/logs/log_stream.hpp"
@@ -61,7 +62,11 @@ int run_logs(const Reader& read, const ClusterChoice& choice, Terminal& terminal
     if (!agent) {
         return report_error(terminal, agent.error());
     }
-    CoordinatorLogSource source(find_coordinator(folder), "logs", agent->get());
+    if (const auto absence = coordinator_absence(folder);
+        absence && absence->code != kClusterStopped) {
+        choice.on_acting_directly(*absence);
+    }
+    CoordinatorLogSource source(folder, "logs", agent->get());
     std::unique_ptr<LogSource> offline;
     const bool has_files = !runs_elsewhere(folder);  // else they are there
     if (const auto program = sibling_program("ballast-agent"); program && has_files) {

@@ -12,6 +12,7 @@
 #include "coordinator/admin/certificates/rotation.hpp"
 #include "coordinator/admin/node_choice.hpp"
 #include "coordinator/cli/client/admin_call.hpp"
+#include "coordinator/cli/client/coordinator_absence.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
@@ -148,12 +149,15 @@ class RotateCommand {
 
     int run() {
         const bool is_local = site_of(folder_).deployment == Deployment::local;
-        const auto found = find_coordinator(folder_);
-        const auto alive = check_coordinator_responds(found);
-        if (alive) {
+        const auto absence = coordinator_absence(folder_);
+        if (!absence) {
             return through_coordinator();
         }
-        const auto code = is_local ? directly() : std::unexpected(alive.error());
+        if (!is_local) {
+            return report_not_begun(*absence, terminal_);
+        }
+        choice_.on_acting_directly(*absence);
+        const auto code = directly();
         return code ? *code : report_not_begun(code.error(), terminal_);
     }
 

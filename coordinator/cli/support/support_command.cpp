@@ -24,7 +24,7 @@ Result<WrittenBundle> collect(const ChosenNodes& chosen, bool whole_cluster,
     TRY(const auto agents, agents_of(chosen.folder));
     TRY(const auto log, make_agent_log_source(chosen.folder, "/v1/logs"));
     TRY(const auto events, make_agent_log_source(chosen.folder, "/v1/events"));
-    CoordinatorLogSource coordinator_events(find_coordinator(chosen.folder), "events", nullptr);
+    CoordinatorLogSource coordinator_events(chosen.folder, "events", nullptr);
     const AskCoordinator ask_about_cluster = [&](const std::string& path) {
         return get_from_coordinator(chosen.folder, path);
     };

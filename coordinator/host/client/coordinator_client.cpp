@@ -15,6 +15,7 @@
 #include "common/base/text.hpp"
 #include "common/cluster/ports.hpp"
 #include "common/http/envelope.hpp"
+#include "common/http/server.hpp"
 #include "common/net/address.hpp"
 #include "common/net/run_here.hpp"
 #include "coordinator/admin/agents.hpp"
@@ -52,6 +53,10 @@ void prefer_named_token(const ClusterFolder& folder, Coordinator& coordinator) {
 
 Error explain_response(const http::Response& response, const Coordinator& coordinator) {
     auto error = http::to_error(response, "\n  ");
+    if (error.code == http::kBusy) {
+        return in_context(std::move(error),
+                          fmt::format("the coordinator of {} is busy", coordinator.cluster));
+    }
     if (!coordinator.has_named_token || (response.status != 401 && response.status != 403)) {
         return error;
     }
@@ -100,6 +105,15 @@ Error explain(Error error, const Coordinator& coordinator) {
             coordinator.cluster, error.message);
         return error;
     }
+    if (error.kind == ErrorKind::timed_out && !coordinator.context) {  // It does listen.
+        return {ErrorKind::unreachable,
+                fmt::format("the coordinator of {} does not answer ({}), although it is running; "
+                            "try again. If it stays frozen, kill the process that `ss -ltnp src "
+                            "{}` shows, and it is started again",
+                            coordinator.cluster, error.message,
+                            with_port(coordinator.endpoint.address, coordinator.endpoint.port)),
+                error.code};
+    }
     const bool silent = error.kind == ErrorKind::unreachable || error.kind == ErrorKind::timed_out;
     if (silent && error.code != kStrangerListens) {
         error.kind = ErrorKind::unreachable;
@@ -136,7 +150,7 @@ std::string url_of(const Coordinator& coordinator) {
 
 bool was_not_asked(const Error& error) {
     return error.code == "CONNECTION_REFUSED" || error.code == kClusterStopped ||
-           error.code == kStrangerListens;
+           error.code == kStrangerListens || error.code == http::kBusy;
 }
 
 Result<Coordinator> find_coordinator(const ClusterFolder& folder) {
@@ -243,11 +257,10 @@ Result<Json::Value> ask_coordinator(const Coordinator& coordinator, http::Client
 }
 
 Result<void> check_coordinator_responds(const Result<Coordinator>& found) {
-    constexpr std::chrono::seconds kResponds{2};
     if (!found) {
         return std::unexpected(found.error());
     }
-    TRY_VOID(ask_coordinator(*found, {.target = "/healthz"}, kResponds));
+    TRY_VOID(ask_coordinator(*found, {.target = "/healthz"}));
     return {};
 }
 

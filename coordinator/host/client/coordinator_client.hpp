@@ -27,7 +27,7 @@ constexpr const char* kCoordinatorOutdated = "COORDINATOR_OUTDATED";
 
 Error outdated_coordinator();
 
-// Nobody was there to take the request, so it had no effect.
+// Nobody took the request, so it had no effect. The coordinator may be there, and only busy.
 bool was_not_asked(const Error& error);
 
 struct Coordinator {
@@ -70,8 +70,8 @@ Result<void> check_is_there(const Coordinator& coordinator);
 Result<Json::Value> ask_coordinator(const Coordinator& coordinator, http::ClientRequest request,
                                     std::chrono::milliseconds limit = kCoordinatorAnswer);
 
-// Detects within two seconds that the coordinator is down or frozen. Errors: that of `found`, and
-// as ask_coordinator().
+// Detects within kCoordinatorAnswer that the coordinator is down or frozen. Errors: that of
+// `found`, and as ask_coordinator().
 Result<void> check_coordinator_responds(const Result<Coordinator>& found);
 
 // Reads the secret of a token from a file, or from standard input for "-". Errors: io, invalid.

@@ -11,6 +11,7 @@
 #include <boost/asio/use_awaitable.hpp>
 #include <boost/asio/write.hpp>
 
+#include "common/http/envelope.hpp"
 #include "tests/unit/http/io_fixture.hpp"
 
 namespace ballast::test {
@@ -232,12 +233,27 @@ TEST_F(Server, ConnectionsAreCapped) {
     auto first = connect_and_ask(*server, kViewer);
     auto second = connect_and_ask(*server, kViewer);
     const auto third = get(*server, "/ok");
-    ASSERT_FALSE(third);
-    EXPECT_EQ(third.error().kind, ErrorKind::unreachable);
-    EXPECT_EQ(server->connections(), 2U);
+    ASSERT_TRUE(third);
+    EXPECT_EQ(third->status, 503);
+    EXPECT_EQ(http::to_error(*third).code, http::kBusy);
+    run_until([&] { return server->connections() == 2; });
     first.close();
     run_until([&] { return server->connections() == 1; });
     EXPECT_EQ(get(*server, "/ok")->status, 200);
+}
+
+TEST_F(Server, SilentConnectionsWithoutRoomAreBoundedAndHideNoRefusal) {
+    const auto server = start({.connections = 1});
+    auto first = connect_and_ask(*server, kViewer);
+    std::vector<decltype(connect(*server))> silent;
+    silent.reserve(70);
+    for (int i = 0; i < 70; ++i) {
+        silent.push_back(connect(*server));
+    }
+    EXPECT_EQ(get(*server, "/ok").value().status, 503);
+    EXPECT_LE(server->connections(), 65U);
+    EXPECT_TRUE(is_closed(silent.front()));
+    EXPECT_FALSE(is_closed(first));
 }
 
 TEST_F(Server, AnAddressThatIsTakenIsAnError) {
@@ -278,8 +294,8 @@ TEST_F(Server, OnePeerDoesNotTakeAllConnections) {
     auto first = connect_and_ask(*server, kViewer);
     auto second = connect_and_ask(*server, kViewer);
     const auto third = get(*server, "/ok");
-    ASSERT_FALSE(third);
-    EXPECT_EQ(third.error().kind, ErrorKind::unreachable);
+    ASSERT_TRUE(third);
+    EXPECT_EQ(third->status, 503);
     auto other = connect(*server, "127.0.0.2");
     EXPECT_THAT(talk(other, "GET /ok HTTP/1.1\r\nHost: h\r\nConnection: close\r\n\r\n"),
                 StartsWith("HTTP/1.1 200 "));
@@ -302,7 +318,7 @@ TEST_F(Server, WhoShowsNoRoleKeepsNobodyOut) {
     EXPECT_FALSE(is_closed(viewer));
     EXPECT_FALSE(is_closed(next));
     EXPECT_EQ(server->connections(), 3U);
-    EXPECT_FALSE(get(*server, "/ok")) << "all that are left have a role";
+    EXPECT_EQ(get(*server, "/ok").value().status, 503) << "all that are left have a role";
 }
 
 TEST_F(Server, OnePeersSilenceIsNotPaidForByAnother) {
@@ -326,7 +342,7 @@ TEST_F(Server, OnAPortThatIsOpenToAllARequestIsEnough) {
     auto first = connect_and_ask(*server);
     auto second = connect_and_ask(*server);
     EXPECT_TRUE(is_closed(silent));
-    EXPECT_FALSE(get(*server, "/ok"));
+    EXPECT_EQ(get(*server, "/ok").value().status, 503);
     EXPECT_FALSE(is_closed(first));
     EXPECT_FALSE(is_closed(second));
 }
