@@ -12,14 +12,9 @@ boost::asio::awaitable<Result<std::int16_t>> metadata_version_of(kafka::Exchange
 
 std::vector<BrokerAgent> broker_agents(const AdminCluster& cluster) {
     std::vector<BrokerAgent> agents;
-    // An attached cluster is reached only with its client properties, and may be read-only.
-    const bool has_client_port = cluster.folder.root.empty() || !is_attached(cluster.folder);
     for (const auto& node : cluster.nodes) {
         if (node.role == Role::kafka) {
-            agents.push_back({.name = node.name,
-                              .id = node.id,
-                              .api = cluster.agents(node),
-                              .port = {has_client_port ? node.address : ""}});
+            agents.push_back({.name = node.name, .id = node.id, .api = cluster.agents(node)});
         }
     }
     return agents;

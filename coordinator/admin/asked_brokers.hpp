@@ -1,4 +1,4 @@
-// A cluster's brokers, asked all at once, by way of their agents as long as these answer.
+// A cluster's brokers, asked all at once, by way of their agents.
 #pragma once
 
 #include <fmt/format.h>
@@ -28,7 +28,6 @@ struct BrokerAgent {
     std::string name;  // "kafka-1"
     std::int32_t id = 0;
     std::unique_ptr<agent_api::Agent> api;
-    ClientPort port = {};
 };
 
 struct AskedBroker {

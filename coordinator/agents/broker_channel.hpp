@@ -1,24 +1,14 @@
-// Frames to a broker by way of its agent, or through its own port for clients.
+// Frames to a broker by way of its agent.
 #pragma once
 
 #include <boost/asio/awaitable.hpp>
-#include <chrono>
 #include <cstdint>
-#include <optional>
 #include <string>
 
 #include "common/agent_api/agent.hpp"
-#include "common/cluster/ports.hpp"
-#include "common/kafka/connection.hpp"
 #include "common/kafka/exchange.hpp"
 
 namespace ballast {
-
-// Where a broker takes its clients.
-struct ClientPort {
-    std::string address;  // IP literal; empty: it is not known
-    std::uint16_t port = ports::kBroker;
-};
 
 class BrokerChannel final : public kafka::FrameChannel {
   public:
@@ -34,15 +24,10 @@ class BrokerChannel final : public kafka::FrameChannel {
 
     // What may change something is never sent twice.
     void set_changes(bool changes) { changes_ = changes; }
-    // From now on without the agent. The broker then asks nobody's name: with ACLs it shows and
-    // does only what everybody may. Errors: as Connection::connect().
-    boost::asio::awaitable<Result<void>> leave_agent(ClientPort port,
-                                                     std::chrono::milliseconds limit);
 
   private:
     agent_api::Agent& agent_;
     bool changes_;
-    std::optional<kafka::Connection> connection_;
 };
 
 }  // namespace ballast

@@ -56,6 +56,8 @@ struct TopicChange {
     std::vector<LaggingPartition> lagging = {};
     bool is_imported = false;
     bool is_tiered = false;
+    bool is_compacted = false;
+    std::string stateful_readers = {};  // These Kafka Streams applications read the topic.
 
     bool adds_partitions() const { return partitions_to != partitions_from; }
     bool is_empty() const { return !adds_partitions() && settings.empty(); }
@@ -83,7 +85,7 @@ struct AclContext {
     int metadata_version = 0;
 };
 
-// Only a command names its ACLs, so only it is its own consent.
+// A command names its ACLs, so it needs a consent only for what they do to other clients.
 enum class AclSource : std::uint8_t { file, import, command };
 
 struct AclChange {
@@ -94,6 +96,8 @@ struct AclChange {
     AclSource source = AclSource::file;
     // The added ACLs that bring a right back, each with a phrase such as "was revoked".
     std::map<kafka::Acl, std::string> revoked = {};
+    // What these added ACLs do to other clients needs no consent: it had one, or there are none.
+    std::set<kafka::Acl> settled = {};
 };
 
 struct UserChange {

@@ -129,13 +129,25 @@ Effects effects_of(const TopicChange& change) {
     if (change.adds_partitions()) {
         auto& effect = effects.emplace_back(about);
         effect.key = kPartitions;
-        effect.asks = change.is_imported;
+        effect.asks = change.is_imported || change.is_compacted;
         effect.from = std::to_string(change.partitions_from);
         effect.to = std::to_string(change.partitions_to);
         effect.message =
             "adding partitions cannot be undone and changes which partition a key maps to: a key's "
             "new records may be read before its older ones, and a compacted topic keeps the key's "
             "latest record in both partitions";
+        if (!change.stateful_readers.empty()) {
+            auto fails = with_outcome(
+                effect, EffectKind::locks_clients_out,
+                fmt::format("a Kafka Streams application with state reads this topic ({}). It "
+                            "fails as soon as it sees more partitions than its internal topics "
+                            "have, and needs `ballast kafka streams-application-reset`, which "
+                            "discards its state",
+                            change.stateful_readers));
+            fails.key = "streams";
+            fails.asks = true;
+            effects.push_back(std::move(fails));
+        }
     }
     for (const auto& setting : change.settings) {
         add_setting_effects(effects, about, setting, change.lagging, change.needs_eligible_leaders);

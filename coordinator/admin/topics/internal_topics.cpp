@@ -96,6 +96,16 @@ std::optional<InternalTopicHarm> harm_of_creation(const guard::TopicCreation& to
     return harm_of_change({.name = topic.name}, policy ? policy.mapped() : "", change);
 }
 
+std::optional<InternalTopicHarm> harm_of_default_retention(const guard::TopicCreation& topic) {
+    auto limited = topic;
+    limited.configs.emplace("retention.ms", "604800000");  // This is Kafka's default.
+    auto harm = harm_of_creation(limited);
+    if (harm) {
+        harm->action = "create it without cleanup.policy=compact or retention.ms=-1";
+    }
+    return harm;
+}
+
 Error internal_topic_refusal(const std::string& topic, const InternalTopicHarm& harm) {
     return {
         ErrorKind::refused,

@@ -29,6 +29,8 @@ std::optional<InternalTopicHarm> harm_of_change(const kafka::Topic& topic, std::
                                                 const guard::TopicChange& change);
 // The same for a retention limit with which the topic is created.
 std::optional<InternalTopicHarm> harm_of_creation(const guard::TopicCreation& topic);
+// For a new topic that is neither compacted nor has a retention of its own.
+std::optional<InternalTopicHarm> harm_of_default_retention(const guard::TopicCreation& topic);
 // The same error as that of check_not_internal().
 Error internal_topic_refusal(const std::string& topic, const InternalTopicHarm& harm);
 

@@ -1,10 +1,8 @@
 #include "coordinator/admin/topics/streams_readers.hpp"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 
+#include "common/base/text.hpp"
 #include "common/kafka/broker_questions.hpp"
 #include "coordinator/admin/groups/group_reader.hpp"
 
@@ -27,7 +25,7 @@ std::vector<std::string> stateful_readers(const std::string& topic,
     return names;
 }
 
-std::string warn_of_streams_readers(const AdminCluster& cluster, const std::string& topic) {
+std::string find_stateful_readers(const AdminCluster& cluster, const std::string& topic) {
     constexpr std::size_t kMostGroups = 10'000;
     constexpr std::size_t kShownGroups = 5;
     GroupReader reader(broker_agents(cluster), std::chrono::seconds{5});
@@ -46,15 +44,8 @@ std::string warn_of_streams_readers(const AdminCluster& cluster, const std::stri
     std::vector<std::string> topics;
     std::ranges::transform(metadata.topics, std::back_inserter(topics), &kafka::Topic::name);
     auto names = stateful_readers(topic, groups, topics);
-    if (names.empty()) {
-        return {};
-    }
     names.resize(std::min(names.size(), kShownGroups));
-    return fmt::format(
-        "a Kafka Streams application with state reads this topic ({}). It fails as soon as it sees "
-        "more partitions than its internal topics have, and needs `ballast kafka "
-        "streams-application-reset`, which discards its state",
-        fmt::join(names, ", "));
+    return join(names, ", ");
 }
 
 }  // namespace ballast

@@ -14,7 +14,7 @@ std::vector<std::string> stateful_readers(const std::string& topic,
                                           const std::vector<Group>& groups,
                                           const std::vector<std::string>& all_topics);
 
-// Returns a warning that names them, or an empty text. Blocks.
-std::string warn_of_streams_readers(const AdminCluster& cluster, const std::string& topic);
+// Returns the first few of their names as a list, or an empty text. Blocks.
+std::string find_stateful_readers(const AdminCluster& cluster, const std::string& topic);
 
 }  // namespace ballast

@@ -27,11 +27,6 @@ namespace {
 
 constexpr std::int16_t kNotController = 41;
 
-net::awaitable<Result<void>> greet_at_port(AskedBroker& broker, kafka::CallLimit limit) {
-    CO_TRY_VOID(co_await broker.channel.leave_agent(broker.agent.port, limit.time));
-    co_return co_await broker.exchange.negotiate(limit);
-}
-
 using Configs = std::vector<kafka::ResourceConfig>;
 
 // What a request about one thing came to.
@@ -79,10 +74,10 @@ std::optional<int> TopicDescription::min_isr_of(const kafka::Partition& partitio
                                                           : std::optional(most->second);
 }
 
-AskedBrokers::List TopicClient::greet(const AskedBrokers::List& brokers, bool by_agent) {
+AskedBrokers::List TopicClient::greet(const AskedBrokers::List& brokers) {
     const auto answers =
-        brokers_.ask_each<void>(brokers, [&](AskedBroker& broker, kafka::CallLimit limit) {
-            return by_agent ? broker.exchange.negotiate(limit) : greet_at_port(broker, limit);
+        brokers_.ask_each<void>(brokers, [](AskedBroker& broker, kafka::CallLimit limit) {
+            return broker.exchange.negotiate(limit);
         });
     AskedBrokers::List answering;
     for (std::size_t i = 0; i < brokers.size(); ++i) {
@@ -103,22 +98,22 @@ Result<void> TopicClient::reach() {
     if (all.empty()) {
         return fail(ErrorKind::not_found, "the cluster has no brokers yet; see `ballast status`");
     }
-    reached_ = greet(all, true);
-    if (reached_.empty()) {
-        const auto why = all.front()->silence->message;
-        for (auto* broker : all) {
-            broker->silence.reset();
-        }
-        reached_ = greet(all, false);
-        without_agents_ = true;
-        if (reached_.empty()) {
-            return fail(ErrorKind::unreachable,
-                        fmt::format("no broker responded: {}; run `ballast status` to check that "
-                                    "the cluster is running",
-                                    why));
-        }
-    }
+    reached_ = greet(all);
     brokers_.set_limit(limits_.each);
+    if (reached_.empty()) {  // On an overloaded host, all of them are slow.
+        for (auto* broker : all) {
+            if (broker->silence->kind == ErrorKind::timed_out) {
+                broker->silence.reset();
+            }
+        }
+        reached_ = greet(all);
+    }
+    if (reached_.empty()) {
+        return fail(ErrorKind::unreachable,
+                    fmt::format("no broker responded: {}; run `ballast status` to check that the "
+                                "cluster and its agents are running",
+                                all.front()->silence->message));
+    }
     return {};
 }
 
@@ -278,7 +273,7 @@ Result<AskedBroker*> TopicClient::controller() {
     if (std::ranges::find(reached_, broker) == reached_.end()) {
         const auto why = broker->silence ? broker->silence->message : "it did not respond";
         broker->silence.reset();
-        if (greet({broker}, false).empty()) {
+        if (greet({broker}).empty()) {
             return fail(ErrorKind::unreachable,
                         fmt::format("{} is the controller and is unreachable: {}",
                                     broker->agent.name, why));

@@ -1,5 +1,4 @@
-// A cluster's topics: read and changed by way of the brokers' agents, who are its super users;
-// where none of them answers, through the brokers' port for clients.
+// A cluster's topics: read and changed by way of the brokers' agents, who are its super users.
 #pragma once
 
 #include <boost/asio/awaitable.hpp>
@@ -43,7 +42,7 @@ struct TopicDescription {
 class TopicClient {
   public:
     struct Limits {
-        std::chrono::milliseconds first{2'000};  // of an agent, to show that it answers
+        std::chrono::milliseconds first{2'000};  // after which a slow broker is passed over
         std::chrono::milliseconds each{15'000};  // of every other request
     };
 
@@ -73,9 +72,6 @@ class TopicClient {
     // Allows further requests about a topic that was read.
     AskedBrokers& brokers() { return brokers_; }
 
-    // No agent answered, so that brokers show only what everybody may see.
-    bool is_without_agents() const { return without_agents_; }
-
   private:
     using Request = std::function<boost::asio::awaitable<Result<KafkaVerdict>>(kafka::Exchange&,
                                                                                kafka::CallLimit)>;
@@ -83,12 +79,11 @@ class TopicClient {
     AskedBrokers brokers_;
     Limits limits_;
     AskedBrokers::List reached_;
-    bool without_agents_ = false;
 
     // It answers before we give up, and says what it has not done yet.
     std::chrono::milliseconds for_broker() const { return limits_.each * 2 / 3; }
     Result<void> reach();
-    AskedBrokers::List greet(const AskedBrokers::List& brokers, bool by_agent);
+    AskedBrokers::List greet(const AskedBrokers::List& brokers);
     Result<kafka::Metadata> metadata(const kafka::TopicSelection& topics);
     Result<AskedBroker*> controller();
     // Asks the controller, and the next one where it moves.

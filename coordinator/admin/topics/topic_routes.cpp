@@ -65,16 +65,6 @@ int default_replication_factor(const AdminCluster& cluster) {
     return document::replication_of(in_force->kafka).factor;
 }
 
-Json::Value visibility_warnings(const TopicClient& client) {
-    Json::Value warnings(Json::arrayValue);
-    if (client.is_without_agents()) {
-        warnings.append(
-            "no agent is reachable, so the brokers were queried anonymously, and ACLs may "
-            "hide some topics; run `ballast status` to check the agents");
-    }
-    return warnings;
-}
-
 // The topics are worth showing even if no controller answers.
 kafka::ReplicationFactors target_factors(const AdminCluster& cluster, TopicClient& client,
                                          std::span<const kafka::Topic> topics,
@@ -110,7 +100,7 @@ Result<AdminAnswer> get_topic_list(const AdminCluster& cluster, const AdminReque
     const auto most = coordinator::integer_or(request.http, "limit", kTopicsPerPage);
     const std::span page(first, std::ranges::next(first, most, topics.end()));
     AdminAnswer answer;
-    answer.body["warnings"] = visibility_warnings(client);
+    answer.body["warnings"] = Json::arrayValue;
     const auto targets = target_factors(cluster, client, page, answer.body["warnings"]);
     answer.body["topics"] = Json::arrayValue;
     for (const auto& topic : page) {
@@ -132,7 +122,7 @@ Result<AdminAnswer> get_topic(const AdminCluster& cluster, const AdminRequest& r
     if (filter.at_min_isr && !topic.config_failure.empty()) {
         return fail(ErrorKind::unreachable, topic.config_failure);
     }
-    auto warnings = visibility_warnings(client);
+    Json::Value warnings(Json::arrayValue);
     const auto targets = target_factors(cluster, client, {&topic.topic, 1}, warnings);
     client.brokers().set_limit(std::chrono::seconds{3});
     auto logs = read_partition_logs(client.brokers(), topic.topic);
@@ -168,6 +158,9 @@ Result<AdminAnswer> post_topic(const AdminCluster& cluster, const AdminRequest& 
     if (const auto harm = harm_of_creation(topic); harm && !allows_internal) {
         return std::unexpected(internal_topic_refusal(name, *harm));
     }
+    if (const auto harm = harm_of_default_retention(topic); harm && !allows_internal) {
+        return std::unexpected(internal_topic_refusal(name, *harm));
+    }
     TopicClient client(broker_agents(cluster), {});
     TRY(const auto approved, guard::approve(topic, {}));
     const auto done = Applies ? client.create(approved) : client.validate(topic);
@@ -185,7 +178,7 @@ Result<AdminAnswer> post_topic(const AdminCluster& cluster, const AdminRequest& 
         answer.body["warnings"].append(
             name +
             " is an internal topic, which is normally created on first use. It gets your "
-            "settings instead; with the default retention, the state in it expires");
+            "settings instead");
     }
     return answer;
 }
@@ -215,12 +208,16 @@ Result<AdminAnswer> alter_or_plan(const AdminCluster& cluster, const AdminReques
     TRY(const bool allows_internal, body.boolean_or("allow_internal", false));
     ClusterKafka kafka(cluster);
     TRY(const auto topic, kafka.describe(name));
-    TRY(const auto change, plan_change(topic, options));
+    TRY(auto change, plan_change(topic, options));
     const auto policy = topic.in_force.find("cleanup.policy");
     const auto harm =
         harm_of_change(topic.topic, policy == topic.in_force.end() ? "" : policy->second, change);
     if (harm && !allows_internal) {
         return std::unexpected(internal_topic_refusal(name, *harm));
+    }
+    if (change.adds_partitions()) {
+        change.is_compacted = policy != topic.in_force.end() && policy->second.contains("compact");
+        change.stateful_readers = find_stateful_readers(cluster, name);
     }
     const bool does = applies && !change.is_empty();
     TRY(const auto effects,
@@ -234,10 +231,6 @@ Result<AdminAnswer> alter_or_plan(const AdminCluster& cluster, const AdminReques
         }
     }
     add_effects(answer.body, effects);
-    if (const auto warning = change.adds_partitions() ? warn_of_streams_readers(cluster, name) : "";
-        !warning.empty()) {
-        answer.body["warnings"].append(warning);
-    }
     if (harm) {
         answer.body["warnings"].append("this is an internal topic: " + harm->result);
     }

@@ -327,7 +327,9 @@ CommandSpec topic_alter_spec() {
             "through a shorter retention or a different cleanup policy, or if writes would fail "
             "through a higher min.insync.replicas, it warns you and asks for "
             "confirmation. The number of partitions can only be increased. Adding partitions "
-            "cannot be undone, and it changes which partition a key maps to.",
+            "cannot be undone, and it changes which partition a key maps to. It needs a "
+            "confirmation if the topic is compacted, or if a Kafka Streams application with state "
+            "reads it.",
         .arguments = {{.value = value(ValueKind::topic, "NAME"), .help = "Name of the topic"}},
         .options =
             {{.name = "config",

@@ -193,7 +193,6 @@ TEST_F(TopicClientTest, AsksAnotherBrokerWhereAnAgentIsDead) {
     const auto topics = client().list();
     ASSERT_TRUE(topics) << topics.error().message;
     EXPECT_EQ(topics->size(), 1U);
-    EXPECT_FALSE(client().is_without_agents());
 }
 
 TEST_F(TopicClientTest, SaysWhyNobodyAnswers) {

@@ -94,7 +94,7 @@ const alterTopic = ({ name, config, partition_count, settings = [] }: TopicDescr
     return {
       summary: <Notes of={summary} />,
       warnings: [...losses, ...warnings],
-      mustType: effects.some(({ kind }) => kind !== "warning") ? name : undefined,
+      mustType: effects.some(({ kind, needs_consent }) => needs_consent || kind !== "warning") ? name : undefined,
       run: () => post(`${member("topics", name)}/alter`, { ...request, accept_effects: effects.map(({ id }) => id) }),
     };
   },
