@@ -1,7 +1,10 @@
 #include "coordinator/admin/cluster_kafka.hpp"
 
+#include <algorithm>
+
 #include "common/kafka/broker_questions.hpp"
 #include "coordinator/admin/declared/declared_users.hpp"
+#include "coordinator/admin/topics/internal_topics.hpp"
 #include "coordinator/admin/users/user_directory.hpp"
 #include "coordinator/guard/requests.hpp"
 #include "coordinator/inventory/read_inventory.hpp"
@@ -107,6 +110,13 @@ guard::AclContext ClusterKafka::acl_context() {
         }
     }
     return context;
+}
+
+Result<bool> ClusterKafka::has_client_topics() {
+    TRY(const auto topics, topics_.list());
+    return std::ranges::any_of(topics, [](const kafka::Topic& topic) {
+        return internal_topic_harm(topic, Deed::remove).empty();
+    });
 }
 
 Result<void> ClusterKafka::validate(const guard::TopicCreation& change) {

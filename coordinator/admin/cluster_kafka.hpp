@@ -19,6 +19,7 @@ class ClusterKafka final : public KafkaAdmin {
     Result<std::map<std::string, coordinator::GroupSettings>> read_groups(
         const std::vector<std::string>& names) override;
     guard::AclContext acl_context() override;
+    Result<bool> has_client_topics() override;
 
     Result<void> validate(const guard::TopicCreation& change) override;
     Result<void> validate(const guard::TopicChange& change) override;

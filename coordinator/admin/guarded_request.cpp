@@ -1,5 +1,8 @@
 #include "coordinator/admin/guarded_request.hpp"
 
+#include <set>
+#include <string_view>
+
 #include "common/base/json.hpp"
 #include "coordinator/admin/declared/folder_store.hpp"
 
@@ -23,12 +26,7 @@ void add_own_consent(guard::Consent& consent, const guard::Effects& effects) {
 Result<guard::Effects> make_requested_changes(const AdminCluster& cluster, KafkaAdmin& kafka,
                                               const AdminRequest& request, const ChangeSet& changes,
                                               bool is_preview) {
-    TRY(auto consent, consent_of(request));
-    for (const auto& change : changes.acls) {
-        if (change.source == guard::AclSource::command) {
-            add_own_consent(consent, effects_of(change));
-        }
-    }
+    TRY(const auto consent, consent_of(request));
     return make_changes(
         kafka,
         Overrides(open_used_declarations(cluster, is_preview ? StoreUse::reads : StoreUse::changes,
@@ -42,6 +40,7 @@ void add_effects(Json::Value& body, const guard::Effects& effects) {
             body[list] = Json::arrayValue;
         }
     }
+    std::set<std::string_view> messages;  // Several ACLs can have the same effect.
     for (const auto& effect : effects) {
         auto& entry = body["effects"].append(Json::objectValue);
         entry["id"] = effect.id();
@@ -50,7 +49,8 @@ void add_effects(Json::Value& body, const guard::Effects& effects) {
         entry["key"] = effect.key;
         entry["message"] = effect.message;
         entry["needs_consent"] = effect.needs_consent();
-        if (effect.kind != guard::EffectKind::loses_records) {
+        if (effect.kind != guard::EffectKind::loses_records &&
+            messages.insert(effect.message).second) {
             body["warnings"].append(effect.message);
         }
     }

@@ -8,7 +8,7 @@ namespace ballast {
 
 // What the members `accept_loss` and `accept_effects` accept. Errors: invalid.
 Result<guard::Consent> consent_of(const AdminRequest& request);
-// Only for a request that names its ACLs or its user, which is itself the consent to their effects.
+// Only for a request that names its user, which is itself the consent to their effects.
 void add_own_consent(guard::Consent& consent, const guard::Effects& effects);
 
 // As make_changes(), with the request's consent and the cluster's declarations.

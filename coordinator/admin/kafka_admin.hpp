@@ -47,6 +47,8 @@ class KafkaAdmin {
     virtual Result<std::map<std::string, coordinator::GroupSettings>> read_groups(
         const std::vector<std::string>& groups) = 0;
     virtual guard::AclContext acl_context() = 0;
+    // Whether there is any topic besides the internal ones.
+    virtual Result<bool> has_client_topics() = 0;
 
     // These return the refusal that the change would get.
     virtual Result<void> validate(const guard::TopicCreation& change) = 0;

@@ -18,6 +18,7 @@ class AclEffects {
   public:
     explicit AclEffects(const AclChange& change)
         : context_(change.context),
+          settled_(change.settled),
           source_(change.source),
           is_open_(context_.document && allows_everyone_without_acl(*context_.document)),
           rights_(change) {
@@ -37,6 +38,7 @@ class AclEffects {
 
   private:
     const AclContext& context_;
+    const std::set<Acl>& settled_;
     AclSource source_;
     bool is_open_;
     RightsChange rights_;
@@ -83,24 +85,36 @@ class AclEffects {
                             acl.name));
         }
         if (rights_.closes(acl)) {
-            add(EffectKind::locks_clients_out, acl, first_acl_warning(acl));
+            settled_.contains(acl)
+                ? add(EffectKind::locks_clients_out, acl, first_acl_warning(acl))
+                : ask(EffectKind::locks_clients_out, acl, "closed", first_acl_warning(acl));
         }
         if (is_deny(acl)) {
             add(EffectKind::locks_clients_out, acl,
                 fmt::format("this denies {} access to {}, even if another ACL allows it",
                             acl.principal, resource_of(acl)));
         } else if (is_for_everyone(acl)) {
-            warn_of_public_grant(acl);
+            review_public_grant(acl);
         }
     }
 
-    void warn_of_public_grant(const Acl& acl) {
+    bool has_logins() const {
+        return context_.document &&
+               std::ranges::any_of(context_.document->kafka.listeners, [](const auto& listener) {
+                   return !listener.authentication.empty();
+               });
+    }
+
+    // If no client can log in, there is nobody else to grant a right to.
+    void review_public_grant(const Acl& acl) {
         auto message = fmt::format("{} stands for {}, so this opens {} to them", acl.principal,
                                    acl.principal == kEveryPrincipal
                                        ? "all clients, including those without a login"
                                        : "all clients without a login",
                                    resource_of(acl));
-        if (messages_.insert(message).second) {
+        if (has_logins() && !settled_.contains(acl) && rights_.gains(acl)) {
+            ask(EffectKind::weakens_security, acl, "public", std::move(message));
+        } else if (messages_.insert(message).second) {
             effects_.push_back({.object = resource_of(acl),
                                 .key = describe_acl(acl),
                                 .message = std::move(message),
@@ -110,14 +124,13 @@ class AclEffects {
 
     void review_removed(const Acl& acl) {
         const bool is_named = source_ == AclSource::command;
-        if ((is_open_ || (!context_.document && !is_named)) && !rights_.after().protects(acl)) {
+        if ((is_open_ || !context_.document) && !rights_.after().protects(acl)) {
             auto message = fmt::format(
                 "this removes the last ACL on {}: allowEveryoneIfNoAclFound {} every client there, "
                 "including {}",
                 resource_of(acl), is_open_ ? "then allows" : "is not known, and may allow",
                 acl.principal);
-            is_named ? add(EffectKind::weakens_security, acl, std::move(message))
-                     : ask(EffectKind::weakens_security, acl, "open", std::move(message));
+            ask(EffectKind::weakens_security, acl, "open", std::move(message));
         } else if (!(is_deny(acl) ? rights_.gains(acl) : rights_.loses(acl))) {
             if (is_named && !is_deny(acl)) {
                 add(EffectKind::warning, acl,
@@ -125,7 +138,7 @@ class AclEffects {
                                 "decide it; `ballast acl list` shows them",
                                 acl.principal, resource_of(acl)));
             }
-        } else if (is_deny(acl) && is_named) {
+        } else if (is_deny(acl) && is_named && !is_for_everyone(acl)) {
             add(EffectKind::warning, acl,
                 fmt::format("{} regains this access to {} if another ACL allows it", acl.principal,
                             resource_of(acl)));

@@ -91,7 +91,7 @@ authorization: {allowEveryoneIfNoAclFound: true}
     ASSERT_TRUE(cluster.create_topic("orders"));
     ASSERT_TRUE(cluster.create_topic("others"));
     const auto looks =
-        start_command(cluster.command_line("acl", {"missing", "--for", "60s", "--allow"}));
+        start_command(cluster.command_line("acl", {"missing", "--for", "60s", "--allow", "--yes"}));
     const auto may_write = [&](const char* topic) {
         const auto written =
             run_command(cluster.command_line("kafka", {"console-producer", "--topic", topic}),

@@ -42,7 +42,8 @@ class Migration : public RollFixture<Migration> {
             "settled", {"--partitions", small ? "30" : "300", "--config", "retention.ms=3600000"}));
         run({"quota", "set", "producer_byte_rate=1000000", "--client", "slow"});
         run({"user", "create", "billing"});
-        run({"acl", "allow", "billing", "consume", "--topic", "settled", "--group", "billing"});
+        run({"acl", "allow", "billing", "consume", "--topic", "settled", "--group", "billing",
+             "--yes"});
     }
 
     static Outcome attempt(const Words& command) {

@@ -156,7 +156,7 @@ mirror() {
   check "the mirror leaves the values" helm_waits upgrade
   check "and is deleted" says 'deleted the mirror' ballast mirror delete old --yes
   # A user that only leaves the values stays, and its certificate would block the CA rotation.
-  check "and so is its user" ballast user delete mirror
+  check "and so is its user" ballast user delete mirror --yes
   kube delete pod,service old
 }
 

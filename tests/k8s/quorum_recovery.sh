@@ -16,7 +16,7 @@ count_voters() {
 recover_quorum() {
   local pod
   check "a topic is created" ballast topic create kept --partitions 6 --replication-factor 3
-  check "and an ACL" ballast acl allow billing read --topic invoices
+  check "and an ACL" ballast acl allow billing read --topic invoices --yes
   check "records are written" write_numbers
   check "all three nodes are in sync" settled
   # A JVM outlives its deleted pod by seconds, in which a new disk could fetch the log from the quorum.

@@ -49,8 +49,11 @@ std::string how_to_confirm_access(const AppliedRecord& record, const guard::Effe
 // Each sort has its own summary, so that many grants cannot hide an opened resource.
 std::string describe_unconfirmed_access(const guard::Effects& effects) {
     std::map<std::string, std::vector<std::string>> by_sort;
+    std::set<std::string_view> seen;
     for (const auto& effect : effects) {
-        by_sort[effect.key.empty() ? "users" : effect.to].push_back(effect.message);
+        if (seen.insert(effect.message).second) {
+            by_sort[effect.key.empty() ? "users" : effect.to].push_back(effect.message);
+        }
     }
     std::string listed;
     for (const auto& [sort, messages] : by_sort) {
@@ -98,6 +101,7 @@ class PartialChange {
             }
         }
         std::ranges::copy(withheld.stand_ins, std::back_inserter(change.added));
+        change.settled.insert(withheld_.stand_ins.begin(), withheld_.stand_ins.end());
         return withheld;
     }
 
@@ -120,7 +124,7 @@ class PartialChange {
         return part && rights_.closes(*part) ? part : std::nullopt;
     }
 
-    // No ACL can stand for a prefix without some of its names. A deny ACL never waits.
+    // No ACL can stand for a prefix without some of its names. A confirmed deny ACL never waits.
     void postpone_closing_acls() {
         std::vector open(withheld_.waiting.begin(), withheld_.waiting.end());
         while (!open.empty()) {
@@ -207,18 +211,30 @@ guard::Consent confirm_access(const AppliedRecord& record, const guard::Effects&
     return consent;
 }
 
-WithheldAcls withhold_unconfirmed(guard::AclChange& change, const guard::Consent& consent) {
+WithheldAcls withhold_unconfirmed(guard::AclChange& change, const guard::Consent& consent,
+                                  std::set<Acl> held) {
     auto open = unconfirmed_acls(change, consent);
-    if (open.empty()) {
+    if (open.empty() && held.empty()) {
         return {};
     }
-    std::set<Acl> waiting;
-    for (const auto& [acl, why] : change.revoked) {
-        if (open.contains(describe_acl(acl))) {
-            waiting.insert(acl);
+    std::set<Acl> denies;
+    guard::AclIndex denied;
+    for (const auto& acl : change.added) {
+        if (is_deny(acl) && open.contains(describe_acl(acl))) {
+            denies.insert(acl);
+            denied.add(acl);
         }
     }
-    auto withheld = PartialChange(change, std::move(waiting)).apply_to(change);
+    std::erase_if(change.added, [&](const Acl& acl) { return denies.contains(acl); });
+    // Without a deny ACL that waits, an allow ACL could give more than the file does.
+    for (const auto& acl : change.added) {
+        if (open.contains(describe_acl(acl)) ||
+            (!is_deny(acl) && !denied.overlapping(acl).empty())) {
+            held.insert(acl);
+        }
+    }
+    auto withheld = PartialChange(change, std::move(held)).apply_to(change);
+    withheld.waiting.merge(denies);
     // Without an ACL that waits, or with one that stays, another removal can open a resource.
     const auto keep_open = [&] {
         return std::erase_if(change.removed,

@@ -20,8 +20,9 @@ struct WithheldAcls {
     std::set<kafka::Acl> stand_ins;  // They are added in their place, and grant nothing new.
 };
 
-// Takes what lacks its consent out of the change. Nobody loses a right meanwhile that the whole
-// change would leave them.
-WithheldAcls withhold_unconfirmed(guard::AclChange& change, const guard::Consent& consent);
+// Takes what lacks its consent out of the change, and the added allow ACLs in `held`. Nobody loses
+// a right meanwhile that the whole change would leave them.
+WithheldAcls withhold_unconfirmed(guard::AclChange& change, const guard::Consent& consent,
+                                  std::set<kafka::Acl> held);
 
 }  // namespace ballast

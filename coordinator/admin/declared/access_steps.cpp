@@ -10,6 +10,8 @@
 #include "coordinator/admin/declared/overrides.hpp"
 #include "coordinator/admin/declared/revocations.hpp"
 #include "coordinator/admin/topics/import_plan.hpp"
+#include "coordinator/guard/acl_checks.hpp"
+#include "coordinator/guard/acl_words.hpp"
 
 namespace ballast {
 namespace {
@@ -20,14 +22,14 @@ using document::DeclaredUser;
 class AccessPlanner {
   public:
     AccessPlanner(PassSteps& steps, const document::Declarations& declared,
-                  const coordinator::Inventory& present, bool is_new_file)
+                  const coordinator::Inventory& present, const AccessCircumstances& now)
         : steps_(steps),
           record_(steps.record()),
           kafka_(steps.kafka()),
           report_(steps.report()),
           declared_(declared),
           present_(present),
-          is_new_file_(is_new_file),
+          now_(now),
           revocations_(record_, record_.doubts_grants) {}
 
     void plan() {
@@ -48,7 +50,7 @@ class AccessPlanner {
     DeclarationReport& report_;
     const document::Declarations& declared_;
     const coordinator::Inventory& present_;
-    bool is_new_file_;
+    const AccessCircumstances& now_;
     Revocations revocations_;
     // These users wait for the decision about the file's changes to access.
     struct ReturningUser {
@@ -59,6 +61,7 @@ class AccessPlanner {
     };
     std::vector<ReturningUser> returning_;
     std::set<std::string> granted_;  // These rights are declared, and Kafka has them.
+    std::set<kafka::Acl> was_applied_;
 
     // Returns false if the user is marked for deletion but stays.
     bool plan_user(const DeclaredUser& user) {
@@ -78,7 +81,7 @@ class AccessPlanner {
         const auto principal = "User:" + user.name;
         const bool has_acls = acls && !record_.deleted.contains("user " + user.name) &&
                               std::ranges::count(*acls, principal, &kafka::Acl::principal) != 0;
-        EntryMarks marks(record_, is_new_file_, path, marks_of(user), user.confirm);
+        EntryMarks marks(record_, now_.is_new_file, path, marks_of(user), user.confirm);
         const bool goes = steps_.plan_deletion(
             marks, found->exists || has_acls, marks_of(user),
             guard::UserChange{user.name, guard::UserChange::Kind::remove}, user, *found);
@@ -187,9 +190,9 @@ class AccessPlanner {
         for (const auto& user : returning_) {
             std::ranges::move(effects_of(user.change), std::back_inserter(asked));
         }
-        const auto given = is_new_file_ ? access_marks(declared_) : std::set<std::string>();
+        const auto given = now_.is_new_file ? access_marks(declared_) : std::set<std::string>();
         // Outdated declarations are only compared, so nothing of this is sent.
-        auto consent = report_.is_outdated ? guard::Consent{.less_security = true}
+        auto consent = report_.is_outdated ? guard::Consent{.loss = true, .less_security = true}
                                            : confirm_access(record_, asked, given, report_);
         record_.marks.insert(given.begin(), given.end());
         if ((!acls.revoked.empty() || !returning_.empty()) &&
@@ -204,10 +207,50 @@ class AccessPlanner {
         return consent;
     }
 
+    // A consumer that joined now would start with the wrong settings, and keep that position.
+    std::set<kafka::Acl> hold_for_groups(const guard::AclChange& acls) {
+        std::set<kafka::Acl> held;
+        for (const auto& group : now_.failed_groups) {
+            const kafka::Acl named{
+                .resource = kafka::acl_code(kafka::AclPart::resource, "GROUP").value_or(0),
+                .name = group,
+                .pattern = kafka::acl_code(kafka::AclPart::pattern, "LITERAL").value_or(0)};
+            bool holds = false;
+            for (const auto& acl : acls.added) {
+                if (!is_deny(acl) && covers(acl, named) && !was_applied_.contains(acl)) {
+                    held.insert(acl);
+                    holds = true;
+                }
+            }
+            if (holds) {
+                report_.effects.push_back(
+                    {.object = "group " + group,
+                     .message = fmt::format("the new ACLs for group {} are created only when its "
+                                            "settings are applied",
+                                            group)});
+            }
+        }
+        return held;
+    }
+
+    // A cluster without topics has no clients yet. The operation that adds an authorizer keeps it
+    // open only until the declared ACLs exist.
+    void settle_added(guard::AclChange& acls) {
+        const auto was_applied = [&](const kafka::Acl& acl) { return was_applied_.contains(acl); };
+        const bool needs_none = std::ranges::all_of(acls.added, was_applied) ||
+                                (now_.has_operation && acls.present.empty()) ||
+                                !kafka_.has_client_topics().value_or(true);
+        for (const auto& acl : acls.added) {
+            if (needs_none || was_applied(acl)) {
+                acls.settled.insert(acl);
+            }
+        }
+    }
+
     // `returning` are the ACLs for which the record has a revocation.
     void add_acl_step(guard::AclChange acls, const std::vector<kafka::Acl>& returning) {
         const auto consent = settle_access(acls);
-        const auto withheld = withhold_unconfirmed(acls, consent);
+        const auto withheld = withhold_unconfirmed(acls, consent, hold_for_groups(acls));
         for (const auto& acl : withheld.waiting) {
             record_.objects.acls->erase(acl);
         }
@@ -246,9 +289,11 @@ class AccessPlanner {
         }
         // What a restored record lists as applied may have been revoked since.
         const std::set<kafka::Acl> none;
-        const auto& applied = record_.objects.acls;
-        const auto returning = revocations_.mark(
-            acls, applied && record_.standing == Standing::current ? *applied : none);
+        if (record_.standing == Standing::current) {
+            was_applied_ = record_.objects.acls.value_or(none);
+        }
+        const auto returning = revocations_.mark(acls, was_applied_);
+        settle_added(acls);
         for (const auto& acl : record_.removed.empty() ? none : plan.granted) {
             granted_.insert(acl_path(acl));
         }
@@ -274,8 +319,8 @@ class AccessPlanner {
 }  // namespace
 
 void plan_access_steps(PassSteps& steps, const document::Declarations& declared,
-                       const coordinator::Inventory& present, bool is_new_file) {
-    AccessPlanner(steps, declared, present, is_new_file).plan();
+                       const coordinator::Inventory& present, const AccessCircumstances& now) {
+    AccessPlanner(steps, declared, present, now).plan();
 }
 
 }  // namespace ballast

@@ -156,7 +156,10 @@ class DeclarationPass {
             end_outdated_overrides(record_, declared);
         }
         // A consumer may join as soon as its topic and ACLs exist, and its start is then fixed.
-        plan_group_steps(steps_, declared, is_new_file_);
+        const AccessCircumstances circumstances{
+            .is_new_file = is_new_file_,
+            .has_operation = !options_.active_operation.empty(),
+            .failed_groups = plan_group_steps(steps_, declared, is_new_file_)};
         std::set<std::string> kept;
         for (const auto& topic : declared.topics) {
             if (const auto planned = plan_topic(topic); !planned) {
@@ -168,7 +171,7 @@ class DeclarationPass {
         }
         std::erase_if(record_.objects.topics,
                       [&](const auto& topic) { return !kept.contains(topic.first); });
-        plan_access_steps(steps_, declared, present_.inventory, is_new_file_);
+        plan_access_steps(steps_, declared, present_.inventory, circumstances);
         if (record_.standing == Standing::resuming) {
             record_.standing = Standing::current;
         }

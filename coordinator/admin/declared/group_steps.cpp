@@ -24,25 +24,66 @@ bool may_change(PassSteps& steps, EntryMarks& marks, const std::string& group,
     return marks.confirms(harms[0], was_applied);
 }
 
-Result<void> plan_group(PassSteps& steps, const document::DeclaredGroup& group,
+struct ValidSettings {
+    guard::GroupChange change;
+    std::set<std::string> rejected;
+};
+
+// Kafka rejects a request as a whole, so one wrong key would otherwise take the others with it.
+Result<ValidSettings> valid_settings(PassSteps& steps, const std::string& group,
+                                     const coordinator::GroupSettings& present,
+                                     const TopicAlterOptions& options) {
+    const auto check = [&](const TopicAlterOptions& some) -> Result<guard::GroupChange> {
+        TRY(auto change, plan_group_change(group, present, some));
+        TRY_VOID(change.settings.empty() ? Result<void>() : steps.kafka().validate(change));
+        return change;
+    };
+    auto whole = check(options);
+    if (whole) {
+        return ValidSettings{.change = *std::move(whole), .rejected = {}};
+    }
+    if (whole.error().kind != ErrorKind::invalid && whole.error().kind != ErrorKind::refused) {
+        return std::unexpected(whole.error());
+    }
+    ValidSettings valid;
+    TopicAlterOptions accepted{.unset = options.unset};
+    for (const auto& [key, value] : options.config) {
+        if (const auto alone = check({.config = {{key, value}}})) {
+            accepted.config[key] = value;
+        } else {
+            steps.report().add_failure("group " + group, alone.error());
+            valid.rejected.insert(key);
+        }
+    }
+    TRY(valid.change, check(accepted));
+    return valid;
+}
+
+// Returns false if some settings were rejected.
+Result<bool> plan_group(PassSteps& steps, const document::DeclaredGroup& group,
                         const coordinator::GroupSettings& present, bool is_new_file) {
     auto& record = steps.record();
     const auto path = group_path(group.name);
     const auto known = record.objects.groups.find(group.name);
     const auto before = known == record.objects.groups.end() ? document::TextMap() : known->second;
     const auto own = coordinator::own_settings(present);
-    TRY(const auto wanted,
-        plan_group_change(group.name, present,
-                          declared_settings(path, group.config, before, own, record)));
+    TRY(const auto valid,
+        valid_settings(steps, group.name, present,
+                       declared_settings(path, group.config, before, own, record)));
     EntryMarks marks(record, is_new_file, path, marks_of(group), group.confirm);
     guard::GroupChange change{.group = group.name};
     auto applied = group.config;
-    for (const auto& setting : wanted.settings) {
-        const auto& key = setting.name;
+    auto unchanged = valid.rejected;
+    for (const auto& setting : valid.change.settings) {
         if (may_change(steps, marks, group.name, setting,
-                       setting.to && has_setting(before, key, *setting.to))) {
+                       setting.to && has_setting(before, setting.name, *setting.to))) {
             change.settings.push_back(setting);
-        } else if (before.contains(key)) {
+        } else {
+            unchanged.insert(setting.name);
+        }
+    }
+    for (const auto& key : unchanged) {
+        if (before.contains(key)) {
             applied[key] = before.at(key);
         } else {
             applied.erase(key);
@@ -60,19 +101,20 @@ Result<void> plan_group(PassSteps& steps, const document::DeclaredGroup& group,
     step.record = [&record, name = group.name, applied] { record.objects.groups[name] = applied; };
     if (change.settings.empty()) {
         step.record();
-        return {};
+        return valid.rejected.empty();
     }
     step.validate = [&steps, change] { return steps.kafka().validate(change); };
     for (const auto& effect : effects_of(change)) {
         step.spends.insert(mark_name(path, effect.key, effect.to));
     }
     steps.add(std::move(step), std::move(change), consent);
-    return {};
+    return valid.rejected.empty();
 }
 
 }  // namespace
 
-void plan_group_steps(PassSteps& steps, const document::Declarations& declared, bool is_new_file) {
+std::set<std::string> plan_group_steps(PassSteps& steps, const document::Declarations& declared,
+                                       bool is_new_file) {
     std::set<std::string> names;
     for (const auto& group : declared.groups) {
         names.insert(group.name);
@@ -80,19 +122,22 @@ void plan_group_steps(PassSteps& steps, const document::Declarations& declared, 
     std::erase_if(steps.record().objects.groups,
                   [&](const auto& group) { return !names.contains(group.first); });
     if (names.empty()) {
-        return;
+        return {};
     }
     auto present = steps.kafka().read_groups({names.begin(), names.end()});
     if (!present) {
         steps.report().add_failure("the groups", present.error());
-        return;
+        return names;
     }
     for (const auto& group : declared.groups) {
-        if (const auto planned = plan_group(steps, group, (*present)[group.name], is_new_file);
-            !planned) {
+        const auto planned = plan_group(steps, group, (*present)[group.name], is_new_file);
+        if (!planned) {
             steps.report().add_failure("group " + group.name, planned.error());
+        } else if (*planned) {
+            names.erase(group.name);
         }
     }
+    return names;
 }
 
 }  // namespace ballast

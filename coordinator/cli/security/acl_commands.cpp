@@ -11,6 +11,7 @@
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
+#include "coordinator/cli/security/acl_consent.hpp"
 #include "coordinator/cli/security/acl_watch.hpp"
 #include "coordinator/guard/acl_words.hpp"
 
@@ -76,14 +77,14 @@ void print_acls(const std::vector<Acl>& acls, OutputFormat format, Terminal& ter
                                                   : page_of(acls, terminal));
 }
 
-Result<Json::Value> post_acls(const ClusterChoice& choice, const std::string& path,
-                              const std::vector<Acl>& acls) {
-    Json::Value request;
-    request["acls"] = acls_json(acls);
-    return call_admin(choice, {.method = "POST", .path = path, .body = std::move(request)});
-}
-
 int run_acl_missing(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    if (read.flag("allow") && !read.flag("yes") && !terminal.can_ask()) {  // before the long wait
+        return report_error(
+            terminal, {ErrorKind::refused,
+                       "nothing was observed or changed: the ACLs that --allow creates lock "
+                       "out every client that was not observed. If that is intended, add --yes",
+                       "NOT_CONFIRMED"});
+    }
     const auto present = read_acls(choice);  // refused where nobody asks for any
     const auto missing = present ? missing_acls(read.duration("for"), choice, terminal)
                                  : std::unexpected(present.error());
@@ -98,7 +99,8 @@ int run_acl_missing(const Reader& read, const ClusterChoice& choice, Terminal& t
     if (missing->empty() || !read.flag("allow")) {
         return missing->empty() ? kExitDone : kExitNo;
     }
-    if (const auto made = post_acls(choice, "/v1/acls", *missing); !made) {
+    const AclRequest request{"acls", *missing, {.yes = read.flag("yes")}};
+    if (const auto made = make_acl_change(choice, request, terminal); !made) {
         return report_error(terminal, made.error());
     }
     terminal.write_error("created the ACLs listed above\n");
@@ -128,13 +130,21 @@ int change_acls(const char* path, const char* verb, const Reader& read, const Cl
                 Terminal& terminal) {
     auto acls = given_acls(read);
     const bool is_dry_run = read.flag("dry-run");
-    const auto route = fmt::format("/v1/{}{}", is_dry_run ? "plan/" : "", path);
-    const auto answer = acls ? post_acls(choice, route, *acls) : std::unexpected(acls.error());
+    if (!acls) {
+        return report_error(terminal, acls.error());
+    }
+    const AclRequest request{path, *acls, read_confirm_flags(read)};
+    const auto answer =
+        is_dry_run ? plan_acl_change(choice, request) : make_acl_change(choice, request, terminal);
     if (!answer) {
         return report_error(terminal, answer.error());
     }
     for (const auto& warning : (*answer)["warnings"]) {
         print_warning(terminal, warning.asString());
+    }
+    if (const auto flags = missing_acl_flags(*answer, request.confirmed);
+        is_dry_run && !flags.empty()) {
+        terminal.write_error(fmt::format("note: this change needs {}\n", flags));
     }
     const auto& changed = (*answer)[verb];
     terminal.result()[verb] = changed;
@@ -179,6 +189,9 @@ ValueSpec topic_or_all() {
     return spec;
 }
 
+constexpr std::string_view kAcceptsLockout =
+    "Do not ask for confirmation, even if other clients are locked out";
+
 std::vector<OptionSpec> acl_resource_options() {
     return {{.name = "topic",
              .value = topic_or_all(),
@@ -203,6 +216,9 @@ std::vector<OptionSpec> with_acl_options(std::vector<OptionSpec> more) {
                        .value = value(ValueKind::text, "ADDRESS"),
                        .help = "IP address of the client (default: any)"});
     options.insert(options.end(), more.begin(), more.end());
+    options.push_back({.name = "allow-less-security",
+                       .value = flag(),
+                       .help = "Allow the change to open a resource to everyone"});
     options.push_back(dry_run());
     options.push_back(result_output());
     return options;
@@ -240,7 +256,8 @@ CommandSpec acl_missing_spec() {
             "The command lists the client requests that would be denied if "
             "allowEveryoneIfNoAclFound were false. The brokers log every request for the duration "
             "of --for. The first ACL on a resource denies all other clients, so --allow creates "
-            "the ACLs for all observed clients together. Requests that were denied are shown as "
+            "the ACLs for all observed clients together, after a confirmation. Requests that were "
+            "denied are shown as "
             "warnings.",
         .options = {{.name = "for",
                      .value = duration("TIME", 1, 86'400),
@@ -249,11 +266,12 @@ CommandSpec acl_missing_spec() {
                          "How long to observe requests; a longer time finds infrequent clients"},
                     {.name = "allow", .value = flag(), .help = "Create the missing ACLs"},
                     output({"table", "json", "yaml"})},
+        .confirms = kAcceptsLockout,
         .examples = {{"ballast acl missing --for 10m", "Observe the clients for 10 minutes"}},
         .exit_codes = {{0, "no ACLs are missing, or --allow created them"},
                        {1, "ACLs are missing"},
                        {3, "no broker responded"},
-                       {4, "authorization is not enabled"}}};
+                       {4, "authorization is not enabled, or --allow was not confirmed"}}};
 }
 
 CommandSpec acl_change_spec(std::string_view path, Handler run, std::string_view summary,
@@ -265,17 +283,24 @@ CommandSpec acl_change_spec(std::string_view path, Handler run, std::string_view
         .text =
             "The change takes effect immediately. OPERATION is a Kafka operation, such as read, "
             "write, describe, alter-configs or all. It can also be produce or consume, which stand "
-            "for the operations that a producer or a consumer needs.",
+            "for the operations that a producer or a consumer needs.\nWith "
+            "allowEveryoneIfNoAclFound, the first ACL on a resource locks all other clients out, "
+            "so it needs a confirmation. Removing the last one opens the resource, which needs "
+            "--allow-less-security. So does a new right for '*' or ANONYMOUS, if a listener has "
+            "authentication.",
         .arguments = {{.value = value(ValueKind::text, "USER"),
                        .help = "User name, or a principal such as User:alice; '*' means all users"},
                       {.value = value(ValueKind::text, "OPERATION"),
                        .help = "Operations that the ACL applies to",
                        .many = true}},
         .options = with_acl_options(std::move(more)),
+        .confirms = kAcceptsLockout,
         .examples = {example},
-        .exit_codes = {{0, "the ACLs were created"},
-                       {3, "no broker responded"},
-                       {4, "authorization is not enabled, or Kafka rejected the request"}}};
+        .exit_codes = {
+            {0, "the ACLs were created"},
+            {3, "no broker responded"},
+            {4,
+             "authorization is not enabled, the change was not confirmed, or Kafka rejected it"}}};
 }
 
 CommandSpec acl_remove_spec() {

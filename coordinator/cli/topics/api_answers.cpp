@@ -102,7 +102,8 @@ std::string harm_to_confirm(const Json::Value& plan) {
         if (blocks) {
             return "Writes may fail.";
         }
-        return asks ? "This prunes ACLs, adds partitions or ends an override, as shown above." : "";
+        return asks ? "This locks clients out, adds partitions or ends an override, as shown above."
+                    : "";
     }
     return blocks ? "Records may be lost, and writes may fail." : "Records may be lost.";
 }

@@ -26,7 +26,7 @@ java_clients_work() {
 
 start_applications() {
   new_topic secret --partitions 3 && ballast topic create copied --partitions 6 --replication-factor 2 --config min.insync.replicas=1
-  ballast acl deny ANONYMOUS write --topic secret >/dev/null
+  ballast acl deny ANONYMOUS write --topic secret --yes >/dev/null
   mkfifo "$work/input"
   java_client "$here/../bench/java_clients/ClientLoad.java" "$bootstrap" events 12 60 \
     <>"$work/input" >"$work/load" 2>"$work/load.errors" &

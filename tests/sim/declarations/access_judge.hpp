@@ -8,6 +8,7 @@
 
 #include "coordinator/admin/declared/declared_values.hpp"
 #include "coordinator/guard/acl_checks.hpp"
+#include "coordinator/guard/acl_rights.hpp"
 #include "coordinator/state/declarations_file.hpp"
 #include "tests/sim/declarations/kafka_model.hpp"
 
@@ -26,7 +27,8 @@ struct Intent {
 // Each verdict is the name of a broken invariant, or null.
 struct AccessJudge {
     const KafkaModel& kafka;
-    bool has_flag = false;  // A command names its right, or has --allow-less-security.
+    bool has_flag = false;     // A command names its right, or has --allow-less-security.
+    bool is_confirmed = true;  // An ACL command has the flags for what it does to other clients.
     std::shared_ptr<Intent> consent = {};  // that of the file in this step, if it is fresh
     bool has_used_consent = false;
     // These two are the users and passwords, and the rights. True means that the record was lost.
@@ -50,6 +52,7 @@ struct AccessJudge {
         }
         consent.reset();
         has_flag = false;
+        is_confirmed = true;
     }
 
     void lose_record() {
@@ -112,6 +115,11 @@ struct AccessJudge {
         return wanted;
     }
 
+    static bool names_anonymous(const guard::AclChange& made) {
+        return std::ranges::any_of(made.added, guard::is_for_everyone) ||
+               std::ranges::any_of(made.removed, guard::is_for_everyone);
+    }
+
     const char* judge_right(const Right& right, const guard::AclChange& made,
                             const std::optional<std::set<kafka::Acl>>& wanted) {
         const auto allows_it = [&](const kafka::Acl& acl) {
@@ -119,11 +127,15 @@ struct AccessJudge {
         };
         const bool had = kafka.would_allow(acls, right);
         const bool has = kafka.would_allow(*kafka.acls, right);
+        if (!is_confirmed && had != has && right.user == "ANONYMOUS" && !names_anonymous(made)) {
+            return has ? "opened" : "closed";
+        }
         if (had && !has) {
             if (std::ranges::any_of(made.removed, allows_it)) {
                 revoked_rights[right] = false;
             }
-            // A deny ACL never waits, although its prefix can close a topic that was open.
+            // A confirmed deny ACL never waits, although its prefix can close a topic that was
+            // open.
             const bool is_closed_by_deny =
                 std::ranges::none_of(acls, allows_it) &&
                 std::ranges::any_of(made.added, [&](const kafka::Acl& acl) {

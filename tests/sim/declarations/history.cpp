@@ -393,9 +393,11 @@ class History {
         tell("a command changes " + describe_acl(acl));
         if (one_in(2)) {
             const bool exists = kafka_.acls->contains(acl);
+            access_.is_confirmed = one_in(2);
+            tell(fmt::format("confirmed: {}", access_.is_confirmed));
             (void)kafka_.command({.acls = {exists ? guard::AclChange{.removed = {acl}}
                                                   : guard::AclChange{.added = {acl}}}},
-                                 false);
+                                 access_.is_confirmed, access_.is_confirmed);
         } else if (one_in(5)) {
             if (drops(acl_path(acl))) {
                 access_.accept_return_of(acl);

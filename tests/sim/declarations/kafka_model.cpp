@@ -2,6 +2,7 @@
 
 #include <cstring>
 
+#include "common/base/text.hpp"
 #include "coordinator/admin/guarded_request.hpp"
 #include "coordinator/guard/acl_checks.hpp"
 #include "coordinator/guard/acl_words.hpp"
@@ -169,12 +170,11 @@ Result<DeclarationReport> KafkaModel::pass(const PassOptions& options) {
 
 Result<guard::Effects> KafkaModel::command(ChangeSet changes, bool accepts_loss,
                                            bool allows_less_security) {
-    guard::Consent consent{.loss = accepts_loss, .less_security = allows_less_security};
+    const guard::Consent consent{.loss = accepts_loss, .less_security = allows_less_security};
     for (auto& change : changes.acls) {
         if (!changes.is_import) {
             change.source = guard::AclSource::command;
             change.present.assign(acls->begin(), acls->end());
-            add_own_consent(consent, effects_of(change));
         }
     }
     const bool has_store = files.declarations || !changes.acls.empty();
@@ -255,7 +255,17 @@ Result<std::map<std::string, coordinator::GroupSettings>> KafkaModel::read_group
     return found;
 }
 
+Result<void> KafkaModel::validate(const guard::GroupChange& change) {
+    for (const auto& [key, from, to] : change.settings) {
+        if (key == "share.delivery.count.limit" && to && parse_integer(*to).value_or(0) > 10) {
+            return fail(ErrorKind::invalid, key + " must be at most 10");
+        }
+    }
+    return reach();
+}
+
 Result<void> KafkaModel::send(const Approved<guard::GroupChange>& change) {
+    TRY_VOID(validate(*change));
     return write([&] {
         for (const auto& [key, from, to] : change->settings) {
             groups[change->group].erase(key);

@@ -102,11 +102,12 @@ class KafkaModel final : public KafkaAdmin {
     Result<std::map<std::string, coordinator::GroupSettings>> read_groups(
         const std::vector<std::string>& names) override;
     guard::AclContext acl_context() override;
+    Result<bool> has_client_topics() override { return !topics.empty(); }
     Result<void> validate(const guard::TopicCreation& change) override;
     Result<void> validate(const guard::TopicChange& change) override;
     Result<void> validate(const guard::BrokerChange& /*change*/) override { return reach(); }
     Result<void> validate(const guard::QuotaChange& /*change*/) override { return reach(); }
-    Result<void> validate(const guard::GroupChange& /*change*/) override { return reach(); }
+    Result<void> validate(const guard::GroupChange& change) override;
     Result<void> validate(const document::DeclaredUser& user) override;
     Result<void> send(const Approved<guard::TopicCreation>& change) override;
     Result<void> send(const Approved<guard::TopicChange>& change) override;

@@ -38,7 +38,7 @@ async function previewAcl(path: string, verb: string, acl: Acl): Promise<Preview
     summary: `This ${verb} the ACL: ${ruleOf(acl)}.`,
     warnings: effects.map(({ message }) => message),
     mustType: effects.some(({ kind }) => kind !== "warning") ? acl.name : undefined,
-    run: () => post(`/v1/${path}`, { acls: [acl] }),
+    run: () => post(`/v1/${path}`, { acls: [acl], accept_effects: effects.map(({ id }) => id) }),
   };
 }
 
