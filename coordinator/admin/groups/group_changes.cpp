@@ -61,14 +61,32 @@ Result<T> change(AskedBrokers& brokers, const Group& group, const std::string& w
     return answer;
 }
 
+// Without named topics, a reset covers each topic in which the group has a committed offset. Its
+// other partitions count too, or consumers would start there as `auto.offset.reset` says.
+std::vector<ResetTopic> consumed_topics(const Group& group) {
+    std::set<std::string> names;
+    for (const auto& partition : group.partitions) {
+        if (partition.committed) {
+            names.insert(partition.topic);
+        }
+    }
+    std::vector<ResetTopic> topics;
+    std::ranges::transform(names, std::back_inserter(topics), [](const std::string& name) {
+        return ResetTopic{.topic = name, .partitions = {}};
+    });
+    return topics;
+}
+
 // The group's partitions that are meant, each with what is committed.
 Result<std::vector<GroupPartition>> chosen(AskedBrokers& brokers, const Group& group,
                                            const std::vector<ResetTopic>& topics) {
     std::vector<GroupPartition> partitions;
     if (topics.empty()) {
-        std::ranges::copy_if(group.partitions, std::back_inserter(partitions),
-                             [](const auto& partition) { return partition.committed.has_value(); });
         return partitions;
+    }
+    std::map<std::pair<std::string_view, std::int32_t>, const GroupPartition*> known;
+    for (const auto& partition : group.partitions) {
+        known[{partition.topic, partition.partition}] = &partition;
     }
     std::vector<std::string> names;
     std::ranges::transform(topics, std::back_inserter(names), &ResetTopic::topic);
@@ -94,12 +112,9 @@ Result<std::vector<GroupPartition>> chosen(AskedBrokers& brokers, const Group& g
                             fmt::format("{} has no partition {}; its partitions are 0 to {}",
                                         wanted.topic, number, topic->partitions.size() - 1));
             }
-            const auto known = std::ranges::find_if(group.partitions, [&](const auto& partition) {
-                return partition.topic == wanted.topic && partition.partition == number;
-            });
-            partitions.push_back(known != group.partitions.end()
-                                     ? *known
-                                     : GroupPartition{.topic = wanted.topic, .partition = number});
+            const auto* const own = known[{wanted.topic, number}];
+            partitions.push_back(
+                own != nullptr ? *own : GroupPartition{.topic = wanted.topic, .partition = number});
         }
     }
     return partitions;
@@ -228,7 +243,7 @@ Result<void> check_without_members(const Group& group, std::string_view deed) {
 Result<std::vector<OffsetMove>> plan_reset(AskedBrokers& brokers, const Group& group,
                                            const std::vector<ResetTopic>& topics,
                                            const ResetTarget& target) {
-    TRY(auto partitions, chosen(brokers, group, topics));
+    TRY(auto partitions, chosen(brokers, group, topics.empty() ? consumed_topics(group) : topics));
     if (partitions.empty()) {
         return fail(
             ErrorKind::not_found,

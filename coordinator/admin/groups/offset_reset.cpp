@@ -56,7 +56,8 @@ Result<OffsetMove> plan_move(const GroupPartition& partition, const ResetTarget&
                     ErrorKind::invalid,
                     fmt::format(
                         "the group has no committed offset in {}-{}, so there is nothing to shift; "
-                        "use an absolute target such as --to-earliest for that partition",
+                        "name the other partitions with --topic TOPIC:0,2, and use an absolute "
+                        "target such as --to-earliest for that one",
                         move.topic, move.partition));
             }
             // A larger shift would end past the log too, and could overflow.

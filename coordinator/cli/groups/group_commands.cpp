@@ -298,7 +298,8 @@ CommandSpec group_reset_spec() {
               .one_of = kWhich},
              {.name = "all-topics",
               .value = flag(),
-              .help = "Reset every partition for which the group has a committed offset",
+              .help =
+                  "Reset all partitions of each topic in which the group has a committed offset",
               .one_of = kWhich},
              {.name = "to-earliest",
               .value = flag(),
