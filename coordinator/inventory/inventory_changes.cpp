@@ -187,8 +187,9 @@ void compare_acls(InventoryChanges& changes, const Inventory& present, const Inv
     }
     if (!present.acls) {
         if (!wanted.acls->empty()) {
-            changes.left.emplace_back(
-                "no ACLs are created, because the brokers have no authorizer");
+            changes.postponed.emplace_back(
+                "no ACLs are created, because the brokers have no authorizer; enable one and "
+                "import the file again, or add --without-acls");
         }
         return;
     }

@@ -30,7 +30,7 @@ struct InventoryChanges {
     std::vector<kafka::Acl> new_acls;
     std::vector<kafka::Acl> old_acls;    // to delete
     std::vector<std::string> left;       // what stays another, in words
-    std::vector<std::string> postponed;  // The changes that are not safe now, in words.
+    std::vector<std::string> postponed;  // The changes that cannot be made now, in words.
     std::map<std::string, TopicRestoration> groups = {};  // without partitions
 
     bool is_empty() const {

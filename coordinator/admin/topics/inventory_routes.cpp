@@ -88,9 +88,11 @@ Result<AdminAnswer> import_or_plan(const AdminCluster& cluster, const AdminReque
                             broker_agents(cluster), coordinator::read_elr_state, kEachAnswer));
     auto skipped = drop_internal_topics(wanted, present);
     ClusterKafka kafka(cluster);
-    TRY_VOID(match_groups(kafka, wanted, present, skipped));
+    std::vector<std::string> failed;
+    TRY_VOID(match_groups(kafka, wanted, present, failed));
     auto changes = coordinator::compare(present, wanted, prune, elr);
     std::ranges::move(skipped, std::back_inserter(changes.left));
+    std::ranges::move(failed, std::back_inserter(changes.postponed));
     TRY_VOID(check_import_limits(changes));
     const auto next = keep_import_page(changes, coordinator::text_of(request.http, "after"),
                                        kImportedTopicsPerRequest);
@@ -109,7 +111,7 @@ Result<AdminAnswer> import_or_plan(const AdminCluster& cluster, const AdminReque
     answer.body["changes"] = import_json(changes, plans);
     answer.body["summary"] = text_array(describe_import(changes, plans));
     answer.body["losses"] = text_array(losses);
-    answer.body["warnings"] = text_array(changes.postponed);
+    answer.body["warnings"] = answer.body["postponed"] = text_array(changes.postponed);
     if (const auto warning = coordinator::null_host_warning(request.body["inventory"]);
         !warning.empty()) {
         answer.body["warnings"].append(warning);

@@ -64,7 +64,8 @@ Result<AgeReport> keep_records_of_unknown_age(AskedBrokers& brokers, const Parti
             "later records are kept. To delete them, use --partition and --before-offset",
             words(without_timestamp)));
     }
-    if (unfinished.count > 0) {
+    report.is_unfinished = unfinished.count > 0;
+    if (report.is_unfinished) {
         report.warnings.push_back(
             fmt::format("records that may be old are kept in {}, because {}; to delete more, run "
                         "the command again afterwards, "

@@ -9,6 +9,7 @@ namespace ballast {
 struct AgeReport {
     std::int64_t unchecked = 0;  // At most so many of the deleted records were not read.
     std::vector<std::string> warnings = {};
+    bool is_unfinished = false;  // Records that may be old enough are kept.
 };
 
 // Lowers or removes the offsets of `change`. It blocks. Errors: AGE_UNKNOWN, if the newest records

@@ -239,6 +239,7 @@ Result<AdminAnswer> plan_truncation(const AdminCluster& cluster, const AdminRequ
     AdminAnswer answer{.body = truncation_json(described, change, logs)};
     answer.body["truncated"] = false;
     answer.body["unchecked_records"] = ages.unchecked;
+    answer.body["is_unfinished"] = ages.is_unfinished;
     for (const auto& warning : ages.warnings) {
         answer.body["warnings"].append(warning);
     }

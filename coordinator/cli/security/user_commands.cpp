@@ -7,10 +7,12 @@
 #include <map>
 
 #include "common/base/files.hpp"
+#include "common/base/shell_word.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/admin/users/client_settings.hpp"
 #include "coordinator/admin/users/user_directory.hpp"
 #include "coordinator/cli/client/admin_call.hpp"
+#include "coordinator/cli/client/coordinator_absence.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/config/confirm_change.hpp"
 #include "coordinator/cli/frame/command.hpp"
@@ -52,20 +54,21 @@ Result<std::string> issue_user_credentials(const char* path, const char* verb,
     TRY(const auto answer, call_admin(choice, {.method = "POST", .path = path, .body = body}));
     print_each_warning(terminal, answer["warnings"]);
     const auto& files = answer["files"];
-    if (is_on_machines(folder)) {
-        if (const auto copied = write_user_copy(folder, name, files, terminal); !copied) {
-            print_warning(terminal,
-                          "the coordinator has the new credentials, but they could not be copied "
-                          "to this host: " +
-                              copied.error().message);
-        }
-    }
     auto& result = terminal.result();
     result["user"] = name;
     result[verb] = true;
     result["directory"] = (users_folder(folder) / name).string();
     result["has_password"] = files.isMember(kUserPassword);
     result["has_certificate"] = files.isMember(kUserCertificate);
+    if (is_on_machines(folder)) {
+        if (const auto copied = write_user_copy(folder, name, files, terminal); !copied) {
+            return fail(ErrorKind::io,
+                        fmt::format("the coordinator has the new credentials, but they could not "
+                                    "be copied to this host ({}); `ballast client-config {}` "
+                                    "copies them again",
+                                    copied.error().message, shell_word(name)));
+        }
+    }
     return answer["message"].asString() + "\n";
 }
 
@@ -76,20 +79,22 @@ Result<std::string> delete_user(const std::string& name, const ClusterChoice& ch
     TRY(const auto answer,
         call_admin(choice, {.method = "DELETE", .path = "/v1/users", .query = {{"name", name}}}));
     print_each_warning(terminal, answer["warnings"]);
+    terminal.result()["user"] = name;
+    terminal.result()["deleted"] = true;
     if (is_on_machines(folder) && is_plain_user_name(name)) {
         const auto copy = users_folder(folder) / name;
         std::error_code error;
         if (std::filesystem::remove_all(copy, error); error) {
-            print_warning(terminal,
-                          system_error("cannot remove " + copy.string(), error.value()).message);
+            return std::unexpected(system_error(
+                fmt::format("the user is deleted, but its files in {} could not be removed",
+                            copy.string()),
+                error.value()));
         }
     }
-    terminal.result()["user"] = name;
-    terminal.result()["deleted"] = true;
     return answer["message"].asString() + "\n";
 }
 
-// Calls a route that reads the credentials of `users`. If the coordinator is down or old, or lacks
+// Calls a route that reads the credentials of `users`. If the coordinator is absent, or lacks
 // credentials that this host has, `handler` answers from this host's files, with a warning.
 Result<Json::Value> read_about_users(
     const ClusterChoice& choice, const ClusterFolder& folder, std::vector<std::string> users,
@@ -100,8 +105,8 @@ Result<Json::Value> read_about_users(
         return answer;
     }
     const auto& error = answer.error();
-    const bool is_down = error.kind == ErrorKind::unreachable || error.kind == ErrorKind::timed_out;
-    if (!is_down && error.code != kNotImported && error.code != kCoordinatorOutdated) {
+    const bool is_down = error.code != kNotImported && coordinator_absence(folder);
+    if (!is_down && error.code != kNotImported) {
         return answer;
     }
     TRY(const auto cluster, direct_cluster(choice));
@@ -254,6 +259,7 @@ CommandSpec user_create_spec() {
         .options = {result_output()},
         .examples = {{"ballast user create billing", "Create the user billing"}},
         .exit_codes = {{0, "the user was created"},
+                       {1, "its files could not be copied to this host"},
                        {3, "no broker responded, or the coordinator is unreachable"},
                        {4,
                         "the user exists, the name is reserved, no listener uses mTLS or SCRAM, or "
@@ -272,12 +278,13 @@ CommandSpec user_rotate_spec() {
         .arguments = {one_user()},
         .options = {result_output()},
         .examples = {{"ballast user rotate billing", "Replace the credentials of billing"}},
-        .exit_codes = {{0, "the credentials were replaced"},
-                       {1, "the user does not exist"},
-                       {3, "no broker responded, or the coordinator is unreachable"},
-                       {4,
-                        "the name is reserved, no listener uses mTLS or SCRAM, or `ballast secrets "
-                        "import` must run first"}}};
+        .exit_codes = {
+            {0, "the credentials were replaced"},
+            {1, "the user does not exist, or its files could not be copied to this host"},
+            {3, "no broker responded, or the coordinator is unreachable"},
+            {4,
+             "the name is reserved, no listener uses mTLS or SCRAM, or `ballast secrets "
+             "import` must run first"}}};
 }
 
 CommandSpec user_delete_spec() {
@@ -293,12 +300,13 @@ CommandSpec user_delete_spec() {
         .options = {result_output()},
         .confirms = kDoNotAsk,
         .examples = {{"ballast user delete billing", "Delete the user billing"}},
-        .exit_codes = {{0, "the user was deleted"},
-                       {1, "the user does not exist"},
-                       {3, "no broker responded, or the coordinator is unreachable"},
-                       {4,
-                        "it was not confirmed, Kafka rejected it, or `ballast secrets import` must "
-                        "run first"}}};
+        .exit_codes = {
+            {0, "the user was deleted"},
+            {1, "the user does not exist, or its files on this host could not be removed"},
+            {3, "no broker responded, or the coordinator is unreachable"},
+            {4,
+             "it was not confirmed, Kafka rejected it, or `ballast secrets import` must "
+             "run first"}}};
 }
 
 CommandSpec client_config_spec() {

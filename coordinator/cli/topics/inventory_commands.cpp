@@ -54,6 +54,14 @@ int run_export(const Reader& read, const ClusterChoice& choice, Terminal& termin
     return kExitDone;
 }
 
+int report_postponed(const Json::Value& answer, Terminal& terminal) {
+    if (answer["postponed"].empty()) {
+        return kExitDone;
+    }
+    print_problem(terminal, "a part of the file was not imported; the warnings above say why");
+    return kExitNo;
+}
+
 int run_import(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const bool is_dry_run = read.flag("dry-run");
     const auto wanted = read_inventory_file(read.argument(), terminal);
@@ -66,9 +74,9 @@ int run_import(const Reader& read, const ClusterChoice& choice, Terminal& termin
         call.body["inventory"].removeMember("acls");
     }
     call.body["prune"] = read.flag("prune");
-    const auto plan = call_all_pages(
-        choice, call,
-        {"summary", "losses", "effects", "changes.create_topics", "changes.alter_topics"});
+    const auto plan = call_all_pages(choice, call,
+                                     {"summary", "losses", "effects", "postponed",
+                                      "changes.create_topics", "changes.alter_topics"});
     if (!plan) {
         return report_error(terminal, plan.error());
     }
@@ -85,8 +93,11 @@ int run_import(const Reader& read, const ClusterChoice& choice, Terminal& termin
     terminal.result()["losses"] = (*plan)["losses"];
     print_each_warning(terminal, (*plan)["warnings"]);
     print_each_warning(terminal, (*plan)["losses"]);
-    if (is_dry_run || !(*plan)["has_changes"].asBool()) {
+    if (is_dry_run) {
         return kExitDone;
+    }
+    if (!(*plan)["has_changes"].asBool()) {
+        return report_postponed(*plan, terminal);
     }
     if (weakens_security(*plan) && !read.flag("allow-less-security")) {
         return report_error(
@@ -105,7 +116,7 @@ int run_import(const Reader& read, const ClusterChoice& choice, Terminal& termin
     }
     call.path = "/v1/import";
     accept_losses(call.body, *plan, read.flag("yes"));
-    const auto done = call_all_pages(choice, call, {});
+    const auto done = call_all_pages(choice, call, {"postponed"});
     if (!done) {
         return report_error(
             terminal, done.error(),
@@ -113,8 +124,8 @@ int run_import(const Reader& read, const ClusterChoice& choice, Terminal& termin
     }
     print_new_warnings(terminal, *plan, *done);
     terminal.result()["applied"] = true;
-    terminal.write("done\n");
-    return kExitDone;
+    terminal.write((*done)["postponed"].empty() ? "done\n" : "");
+    return report_postponed(*done, terminal);
 }
 
 CommandSpec export_inventory_spec() {
@@ -146,7 +157,7 @@ CommandSpec import_inventory_spec() {
             "Compares FILE with the cluster, shows the differences and applies them. Missing "
             "topics are recreated empty. Anything that is not in FILE is kept, unless you add "
             "--prune. Replication throttles are never changed.\nThe command asks before it loses "
-            "records, adds partitions, prunes ACLs or ends an override.",
+            "records, adds partitions, locks clients out or ends an override.",
         .arguments = {{.value = value(ValueKind::file, "FILE"),
                        .help = "The output of `ballast export`, or - for standard input"}},
         .options = {{.name = "prune",
@@ -155,14 +166,14 @@ CommandSpec import_inventory_spec() {
                     {.name = "without-acls", .value = flag(), .help = "Leave all ACLs as they are"},
                     {.name = "allow-less-security",
                      .value = flag(),
-                     .help = "Allow revoked ACLs to return, and deny ACLs or a resource's last ACL "
-                             "to be pruned"},
+                     .help = "Allow revoked ACLs to return, resources to open to everyone, and "
+                             "deny ACLs to be pruned"},
                     dry_run(),
                     result_output()},
         .confirms = kDoNotAsk,
         .examples = {{"ballast import before.json --dry-run", "Show what an import would change"}},
         .exit_codes = {{0, "the import is done, or there are no changes"},
-                       {1, "the file cannot be read"},
+                       {1, "the file cannot be read, or a part of it cannot be imported now"},
                        {3, "no broker is reachable"},
                        {4, "Kafka refused a change, or the import was not confirmed"}}};
 }

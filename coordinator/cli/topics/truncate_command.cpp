@@ -105,6 +105,10 @@ int run_topic_truncate(const Reader& read, const ClusterChoice& choice, Terminal
                                    read.flag("dry-run") ? "would be " : "",
                                    printable((*plan)["space"].asString())));
     }
+    if ((*plan)["is_unfinished"].asBool() && !read.flag("dry-run")) {
+        print_problem(terminal, "not all records before that time were deleted; see the warning");
+        return kExitNo;
+    }
     return kExitDone;
 }
 
@@ -140,11 +144,13 @@ CommandSpec topic_truncate_spec() {
         .examples = {{"ballast topic truncate orders --before 2d --dry-run",
                       "Preview deleting the records that are older than two days"},
                      {"ballast topic truncate orders", "Delete all records, and keep the topic"}},
-        .exit_codes = {{0, "the records were deleted, there were none, or the dry run succeeded"},
-                       {1, "the topic or the partition does not exist"},
-                       {3, "a leader did not respond or confirm; some records may be deleted"},
-                       {4, "the truncation was refused or not confirmed"},
-                       {5, "the request timed out; it may still complete"}}};
+        .exit_codes = {
+            {0, "the records were deleted, there were none, or the dry run succeeded"},
+            {1,
+             "the topic or the partition does not exist, or --before could not check all records"},
+            {3, "a leader did not respond or confirm; some records may be deleted"},
+            {4, "the truncation was refused or not confirmed"},
+            {5, "the request timed out; it may still complete"}}};
 }
 
 }  // namespace ballast::cli
