@@ -56,6 +56,15 @@ std::string encode_describe_scram_users() {
     return body.take();
 }
 
+std::string encode_describe_scram_user(const std::string& name) {
+    Writer body;
+    body.compact_array(1);
+    body.compact_string(name);
+    body.no_tags();
+    body.no_tags();
+    return body.take();
+}
+
 Result<std::vector<ScramUser>> decode_describe_scram_users(std::string_view body) {
     Reader reader(body);
     reader.int32();  // throttle time
@@ -66,6 +75,9 @@ Result<std::vector<ScramUser>> decode_describe_scram_users(std::string_view body
     TRY_VOID(check_error(outcome.error, outcome.message));
     std::vector<ScramUser> users;
     for (auto& one : described) {
+        if (one.outcome.error == kNoSuchUser) {
+            continue;
+        }
         TRY_VOID(check_error(one.outcome.error, one.outcome.message));
         users.push_back(std::move(one.user));
     }

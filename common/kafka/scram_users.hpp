@@ -22,7 +22,8 @@ struct ScramUser {
 
 // For all there are.
 std::string encode_describe_scram_users();
-// Errors: invalid; refused, with Kafka's words.
+std::string encode_describe_scram_user(const std::string& name);
+// Leaves out a user that does not exist. Errors: invalid; refused, with Kafka's words.
 Result<std::vector<ScramUser>> decode_describe_scram_users(std::string_view body);
 
 // RFC 5802: with a salt of its own, which is random as a rule.

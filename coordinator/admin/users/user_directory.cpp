@@ -10,6 +10,7 @@
 #include "common/base/bytes.hpp"
 #include "common/base/clock.hpp"
 #include "common/tls/node_files.hpp"
+#include "coordinator/admin/cluster_kafka.hpp"
 #include "coordinator/credentials/client_config.hpp"
 #include "coordinator/guard/requests.hpp"
 #include "coordinator/pki/certificates.hpp"
@@ -46,7 +47,9 @@ ClusterFolder folder_with_ca(const ClusterFolder& folder) {
 }
 
 Result<std::vector<kafka::ScramMechanism>> ClusterIssuer::mechanisms(const std::string& user) {
-    TRY(const auto all, describe_scram_users(cluster_));
+    TRY(const auto all,
+        ask_kafka(cluster_, kafka::ApiKey::describe_user_scram_credentials,
+                  kafka::encode_describe_scram_user(user), kafka::decode_describe_scram_users));
     const auto found = std::ranges::find(all, user, &kafka::ScramUser::name);
     return found == all.end() ? std::vector<kafka::ScramMechanism>{} : found->mechanisms;
 }

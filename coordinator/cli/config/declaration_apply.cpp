@@ -1,12 +1,19 @@
 #include "coordinator/cli/config/declaration_apply.hpp"
 
 #include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
 #include <set>
+#include <utility>
 
 #include "common/base/display_width.hpp"
 #include "common/base/json.hpp"
+#include "coordinator/cli/config/declaration_wait.hpp"
+#include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/host/client/interrupt_wait.hpp"
 #include "coordinator/state/declarations_file.hpp"
 
 namespace ballast::cli {
@@ -29,6 +36,105 @@ Result<Json::Value> ask_about_declarations(const Coordinator& coordinator, const
     return ask_coordinator(coordinator, {.method = method, .target = target, .body = to_json(body)},
                            kTwoPasses);
 }
+
+// Follows the passes that one command causes, and prints each line of their reports once.
+class DeclarationRounds {
+  public:
+    DeclarationRounds(const Coordinator& coordinator, const document::Declarations& wanted,
+                      Terminal& terminal)
+        : coordinator_(coordinator),
+          wanted_(wanted),
+          terminal_(terminal),
+          report_(terminal.result()["declarations"]) {
+        for (const auto* const list : kLists) {
+            shown_.insert(report_[list].begin(), report_[list].end());
+        }
+    }
+
+    int wait(const Deadline& deadline) {
+        constexpr std::chrono::milliseconds kShortest{500};
+        constexpr std::chrono::milliseconds kLongest{10'000};
+        while (true) {
+            const auto stalled = clock_.steady() - changed_;
+            const auto verdict = judge_declaration_wait(
+                {.is_pending = !report_["waiting"].empty(),
+                 .has_expired = deadline.has_expired(),
+                 .is_patient =
+                     deadline.timeout || (stalled >= kDeclarationsStall && has_operation()),
+                 .stalled = stalled});
+            if (verdict == DeclarationWait::over) {
+                return report_refusals(report_, terminal_);
+            }
+            const auto pause = std::clamp(
+                std::chrono::floor<std::chrono::milliseconds>(stalled / 4), kShortest, kLongest);
+            if (verdict == DeclarationWait::given_up ||
+                InterruptWait().wait(std::min(pause, deadline.remaining_or(pause)))) {
+                return give_up();
+            }
+            if (const auto passed = pass(); !passed) {
+                return report_error(terminal_, passed.error());
+            }
+        }
+    }
+
+  private:
+    static constexpr std::array kLists{"done",      "warnings", "effects", "waiting",
+                                       "overrides", "drift",    "refused"};
+    const Coordinator& coordinator_;
+    const document::Declarations& wanted_;
+    Terminal& terminal_;
+    Json::Value& report_;  // It is the latest one, with all that was done so far.
+    std::set<Json::Value> shown_;
+    SystemClock clock_;
+    SteadyTime changed_ = clock_.steady();
+
+    bool has_operation() const {
+        const auto all = ask_coordinator(coordinator_, {.target = "/v1/operations"});
+        return all && std::ranges::any_of((*all)["operations"], is_moving);
+    }
+
+    Result<void> pass() {
+        TRY(const auto stored, present_declarations(coordinator_));
+        if (!declaration_changes(stored, wanted_).empty()) {
+            return fail(ErrorKind::refused,
+                        "somebody applied other declarations before all of these were applied; "
+                        "`ballast diff` shows the difference",
+                        "DECLARATIONS_REPLACED");
+        }
+        TRY(auto latest, ask_about_declarations(coordinator_, "PUT", "/v1/declarations", wanted_));
+        Json::Value news;
+        for (const auto* const list : kLists) {
+            for (const auto& line : latest[list]) {
+                if (shown_.insert(line).second) {
+                    news[list].append(line);
+                }
+            }
+        }
+        // The coordinator's own passes show only in what is still waiting.
+        if (!news.isNull()) {
+            changed_ = clock_.steady();
+        }
+        terminal_.write(declaration_lines(news, false));
+        for (const auto* const list : {"done", "warnings", "effects"}) {
+            for (const auto& entry : news[list]) {
+                report_[list].append(entry);
+            }
+            latest[list] = report_[list];
+        }
+        report_ = std::move(latest);
+        return {};
+    }
+
+    int give_up() {
+        const int code = report_error(
+            terminal_,
+            {ErrorKind::timed_out,
+             "some declarations are not applied yet: " + report_["waiting"][0].asString(),
+             "DECLARATIONS_PENDING"},
+            "the coordinator keeps trying; run this command again to wait for it");
+        return report_["refused"].empty() ? code : report_refusals(report_, terminal_);
+    }
+};
 
 }  // namespace
 
@@ -155,6 +261,16 @@ int send_declarations(const Coordinator& coordinator, const document::Declaratio
                              {}});
     }
     return report_refusals(*report, terminal);
+}
+
+int apply_declarations(const Coordinator& coordinator, const document::Declarations& wanted,
+                       const Waiting& waiting, Terminal& terminal, bool is_repeated) {
+    terminal.result()["declarations"] = Json::objectValue;
+    const int code = send_declarations(coordinator, wanted, terminal, is_repeated);
+    const bool is_pending = !std::as_const(terminal.result())["declarations"]["waiting"].empty();
+    return waiting.waits() && is_pending && code != kExitUnreachable
+               ? DeclarationRounds(coordinator, wanted, terminal).wait(waiting.deadline)
+               : code;
 }
 
 }  // namespace ballast::cli

@@ -4,6 +4,7 @@
 #include <json/value.h>
 
 #include "common/document/declarations.hpp"
+#include "coordinator/cli/frame/deadline.hpp"
 #include "coordinator/cli/output/terminal.hpp"
 #include "coordinator/host/client/coordinator_client.hpp"
 
@@ -37,6 +38,9 @@ int report_refusals(const Json::Value& report, Terminal& terminal);
 // Stores and applies them, and prints what happened. Returns the exit code.
 int send_declarations(const Coordinator& coordinator, const document::Declarations& wanted,
                       Terminal& terminal, bool is_repeated = false);
+// The same, but if the command waits, the exit code is 0 only once all of them are applied.
+int apply_declarations(const Coordinator& coordinator, const document::Declarations& wanted,
+                       const Waiting& waiting, Terminal& terminal, bool is_repeated = false);
 
 std::string declaration_change_line(const document::DeclarationChange& change);
 

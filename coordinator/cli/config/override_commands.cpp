@@ -44,7 +44,12 @@ int run_override_drop(const Reader& read, const ClusterChoice& choice, Terminal&
     terminal.result()["dropped"] = call.body["names"];
     terminal.result()["declarations"] = *report;
     terminal.write(declaration_lines(*report, false));
-    return kExitDone;
+    if (const int code = report_refusals(*report, terminal);
+        code != kExitDone || (*report)["waiting"].empty()) {
+        return code;
+    }
+    print_problem(terminal, "the overrides are dropped, but some declarations are not applied yet");
+    return kExitNo;
 }
 
 }  // namespace
@@ -72,9 +77,10 @@ std::vector<CommandSpec> override_rows() {
          .options = {result_output()},
          .examples = {{"ballast overrides drop topics/orders/retention.ms",
                        "Return to the declared retention"}},
-         .exit_codes = {{0, "the overrides were dropped"},
-                        {1, "there is no such override"},
-                        {3, kNoCoordinator}}}};
+         .exit_codes = {{0, "the overrides were dropped, and the declarations are applied"},
+                        {1, "there is no such override, or some declarations are not applied yet"},
+                        {3, kNoCoordinator},
+                        {4, "the overrides were dropped, but some declarations are refused"}}}};
 }
 
 }  // namespace ballast::cli

@@ -3,6 +3,12 @@
 #include <json/value.h>
 #include <poll.h>
 
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include "coordinator/cli/config/declaration_wait.hpp"
+
 namespace ballast::cli {
 namespace {
 
@@ -10,6 +16,13 @@ constexpr const char* kUnknown = "UNKNOWN";
 constexpr std::chrono::seconds kPasses{3};
 constexpr std::chrono::seconds kAnswer{4};  // it looks anew for up to 3 s
 constexpr int kVerdictPause = 100;
+
+std::optional<std::string> finding_message(const Json::Value& health, const char* code) {
+    const auto& findings = health["findings"];
+    const auto found = std::find_if(findings.begin(), findings.end(),
+                                    [&](const Json::Value& one) { return one["code"] == code; });
+    return found == findings.end() ? std::nullopt : std::optional((*found)["message"].asString());
+}
 
 }  // namespace
 
@@ -37,6 +50,36 @@ std::string await_verdict(const Coordinator& coordinator, const Clock& clock, St
             return verdict;
         }
         ::poll(nullptr, 0, kVerdictPause);
+    }
+}
+
+// It only watches: sending the declarations would count as applying them after a restore.
+Result<void> await_declarations(const Coordinator& coordinator, const Clock& clock,
+                                SteadyTime deadline, const std::function<bool()>& broken_off) {
+    constexpr int kDeclarationPause = 250;
+    std::optional<std::string> pending;
+    auto changed = clock.steady();
+    while (true) {
+        const auto health = ask_coordinator(coordinator, {.target = "/v1/health"});
+        const auto latest = health
+                                ? finding_message(*health, "DECLARATIONS_PENDING")
+                                : "the declarations may not be applied: " + health.error().message;
+        if (std::exchange(pending, latest) != latest) {
+            changed = clock.steady();
+        }
+        const auto verdict =
+            judge_declaration_wait({.is_pending = pending.has_value(),
+                                    .has_expired = clock.steady() >= deadline || broken_off(),
+                                    .stalled = clock.steady() - changed});
+        if (verdict == DeclarationWait::given_up) {
+            return fail(ErrorKind::timed_out, pending.value_or(""), "DECLARATIONS_PENDING");
+        }
+        if (verdict == DeclarationWait::over) {
+            const auto refused = finding_message(*health, "DECLARATION_REFUSED");
+            return refused ? fail(ErrorKind::refused, *refused, "DECLARATION_REFUSED")
+                           : Result<void>();
+        }
+        ::poll(nullptr, 0, kDeclarationPause);
     }
 }
 

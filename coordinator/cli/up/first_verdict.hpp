@@ -20,4 +20,9 @@ bool is_settled(std::string_view verdict, SteadyTime::duration stood);
 std::string await_verdict(const Coordinator& coordinator, const Clock& clock, SteadyTime deadline,
                           const std::function<bool()>& broken_off);
 
+// Waits until the coordinator has applied the stored declarations. Blocks. Errors: refused (some of
+// them are), timed_out (also after Ctrl-C, or if they make no progress).
+Result<void> await_declarations(const Coordinator& coordinator, const Clock& clock,
+                                SteadyTime deadline, const std::function<bool()>& broken_off);
+
 }  // namespace ballast::cli

@@ -16,7 +16,7 @@
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/progress.hpp"
 #include "coordinator/cli/up/cluster_start.hpp"
-#include "coordinator/cli/up/first_verdict.hpp"
+#include "coordinator/cli/up/coordinator_word.hpp"
 #include "coordinator/cli/up/lost_quorum.hpp"
 #include "coordinator/cli/up/node_explanation.hpp"
 #include "coordinator/cli/up/offline_change.hpp"
@@ -37,8 +37,6 @@ namespace {
 constexpr auto kStartPatience = std::chrono::seconds(30);
 // Archives that are there are found sooner.
 constexpr auto kArchivesAreMade = std::chrono::seconds(2);
-// From the last node's start to the coordinator's word on the cluster.
-constexpr auto kFirstVerdict = std::chrono::seconds(10);
 // Until then, a quorum without a leader is no reason to ask why.
 constexpr auto kElectionTakes = std::chrono::seconds(15);
 
@@ -78,7 +76,6 @@ class Up {
     void make_archives();
     Result<ProcessIdentity> start_queued(const std::string& name);
     void start_coordinator();
-    void hear_coordinator();
     int renew_certificates();
     WaitResult wait_for(std::vector<WaitedNode> nodes);
     int wait();
@@ -375,32 +372,6 @@ int Up::cancel() {
     return kExitNo;
 }
 
-// Brokers serve without it: whatever it says, or does not, is no failure of `up`.
-void Up::hear_coordinator() {
-    const auto since = clock_.steady();
-    const auto answers = start_.await_coordinator();
-    const auto coordinator =
-        answers ? find_coordinator(start_.folder()) : std::unexpected(answers.error());
-    if (!coordinator) {
-        print_warning(
-            terminal_,
-            fmt::format("all nodes are ready, but the coordinator is not responding: {}; see {}",
-                        coordinator.error().message,
-                        start_.folder().coordinator().agent_log().string()));
-        return;
-    }
-    const auto verdict =
-        await_verdict(*coordinator, clock_, since + kFirstVerdict, [this] { return broken_off(); });
-    const bool is_well = verdict == "OK";
-    terminal_.result()["health"] = verdict;
-    terminal_.write(progress_line(terminal_, "health", is_well ? Colour::green : Colour::yellow,
-                                  verdict,
-                                  is_well ? seconds_text(clock_.steady() - since)
-                                          : fmt::format("run `ballast health{}` for details",
-                                                        name_option(start_.name()))) +
-                    "\n");
-}
-
 int Up::finish(const WaitResult& result) {
     const auto took = seconds_text(clock_.steady() - begin_);
     if (result.verdict == Verdict::ready) {
@@ -410,7 +381,11 @@ int Up::finish(const WaitResult& result) {
             outside_bootstrap(start_.nodes(), start_.document());
         terminal_.result()["health"] = "UNKNOWN";
         if (has_coordinator_) {
-            hear_coordinator();
+            const auto heard = hear_coordinator(start_, options_, begin_ + options_.timeout,
+                                                terminal_, [this] { return broken_off(); });
+            if (!heard) {
+                return fail_with(in_context(heard.error(), "all nodes are ready"));
+            }
         }
         terminal_.write(fmt::format("{} in {}\n", terminal_.paint(Colour::green, "ready"), took));
         terminal_.write(next_steps_after_up(start_.name(), start_.nodes(), start_.document()));

@@ -105,13 +105,14 @@ CommandSpec up_spec() {
              {"ballast up --listen 192.168.1.20", "Accept clients from other hosts"},
              {"ballast up --file cluster.yaml", "Start the cluster that the file describes"}},
         .exit_codes = {
-            {0, "all nodes are ready"},
+            {0, "all nodes are ready, and the declarations in --file are applied"},
             {1, "a node is not ready"},
             {3, "a JVM lost its ballast-init, and the impact of restarting it is unknown"},
             {4,
              "refused: the running cluster differs, the file is outdated, a change was not "
-             "confirmed, restarting such a JVM is unsafe, or the controllers' data is missing"},
-            {5, "not all nodes were ready in time"}}};
+             "confirmed, a declaration was refused, restarting such a JVM is unsafe, or the "
+             "controllers' data is missing"},
+            {5, "not all nodes were ready, or not all declarations applied, in time"}}};
     return with_confirm_options(std::move(spec));
 }
 
