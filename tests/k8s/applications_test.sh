@@ -149,7 +149,7 @@ mirror() {
   check "and has records" prints '"acked":100' kube exec old -- java -cp '/opt/kafka/libs/*:/opt/kafka/tools-libs/*' \
     org.apache.kafka.tools.VerifiableProducer --topic moved --max-messages 100 --bootstrap-server old:9092
   check "the values have a mirror that does not exist yet" helm_waits upgrade "${mirrored[@]}"
-  check "it is created" ballast mirror create old --from old:9092 --user mirror
+  check "it is created" ballast mirror create old --from old:9092 --user mirror --yes
   check "its pod catches up" says 'at most 0 records' ballast mirror status old
   check "the records have arrived" prints '"log_end_offset" *: *100' ballast topic describe moved -o json
   check "the cluster is healthy" settled
