@@ -215,14 +215,14 @@ TEST_F(Migration, OutlivesKillsInEachPhaseAndGoesOnToKafka4) {
     expect_finalized();
     unnoticed(kWaitForHandover, [] {
         EXPECT_THAT(run({"upgrade", "--to", "4.0.2", "--wait"}), HasSubstr("older than Kafka 2.1"));
-        EXPECT_THAT(run({"upgrade", "finalize"}), HasSubstr("metadata.version: 21 -> 25"));
+        EXPECT_THAT(run({"upgrade", "finalize", "--yes"}), HasSubstr("metadata.version: 21 -> 25"));
         run({"upgrade", "--to", "4.4.0", "--wait"});
         if (std::getenv("BALLAST_SMALL") == nullptr) {  // kafka_four_test reverts an upgrade too.
             run({"upgrade", "revert", "--wait"});
             run({"upgrade", "--to", "4.4.0", "--wait"});
         }
         EXPECT_THAT(run({"upgrade", "finalize"}), HasSubstr("replicas.version stays disabled"));
-        EXPECT_THAT(run({"upgrade", "finalize", "--eligible-leaders"}),
+        EXPECT_THAT(run({"upgrade", "finalize", "--eligible-leaders", "--yes"}),
                     HasSubstr("replicas.version: 0 -> 1"));
     });
     EXPECT_EQ(attempt({"upgrade", "revert"}).exit_code, 4);

@@ -50,7 +50,7 @@ calm_operations() {
   check "so does a rebalance" ballast rebalance --topic copied --replication-factor 3 --wait --timeout 10m
   check "so does an upgrade to 4.4" ballast upgrade --to 4.4.0 --wait --timeout 10m
   check "its clients were checked" fails eval "ballast events --since 1h | grep 'not checked'"
-  check "and its finalization" ballast upgrade finalize --wait
+  check "and its finalization" ballast upgrade finalize --yes --wait
   check "the applications still work" java_clients_work
   kill "$watch"
   check "the readings leave no warning in the broker's log" fails eval \
