@@ -168,7 +168,7 @@ TEST_F(Controllers, OnOwnNodesTakeANewAuthorityAfterARoll) {
                 HasSubstr("ballast roll"));
     roll_unnoticed(60, Seconds{400});
     run("certificates", {"rotate", "--ca", "--wait"});
-    run("certificates", {"rotate", "--ca", "--wait"});
+    run("certificates", {"rotate", "--ca", "--wait", "--yes"});
     run("roll", {"--role", "controller", "--wait"});  // all connect anew
     expect_well();
 }

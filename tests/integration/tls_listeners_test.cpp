@@ -131,7 +131,7 @@ TEST_F(TlsListeners, ChangeTheAuthorityWhileClientsWrite) {
     const auto take_step = [](const char* says) {
         Outcome taken;
         EXPECT_TRUE(eventually([&] {
-            taken = cluster().ballast("certificates", {"rotate", "--ca"});
+            taken = cluster().ballast("certificates", {"rotate", "--ca", "--yes"});
             return taken.exit_code == 0;
         })) << taken.err;
         EXPECT_THAT(taken.out, HasSubstr(says));

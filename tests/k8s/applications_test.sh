@@ -169,7 +169,7 @@ rotate_ca() {
   start_clients
   before=$(secret_value demo-user-shop 'ca\.crt')
   for step in trust sign forget; do
-    check "the CA rotation takes its step $step" ballast certificates rotate --ca --wait --timeout 10m
+    check "the CA rotation takes its step $step" ballast certificates rotate --ca --yes --wait --timeout 10m
     check "and the cluster is healthy" settled
   done
   check "the users' Secrets lose the old CA" says '^gone$' \

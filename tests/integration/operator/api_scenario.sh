@@ -36,7 +36,7 @@ rotate_ca_by_api() {
   local before step
   before=$(cat "$work/ca.crt")
   for step in trust sign forget; do
-    run_with_kills "{\"kind\":\"rotate-ca\",\"step\":\"$step\"}" || return 1
+    run_with_kills "{\"kind\":\"rotate-ca\",\"step\":\"$step\",\"accept_irreversible\":true}" || return 1
     api /v1/certificates/ca | member trusted >"$work/ca.next" && mv "$work/ca.next" "$work/ca.crt"
     refresh_cli || return 1
   done
