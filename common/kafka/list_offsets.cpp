@@ -7,9 +7,9 @@ namespace {
 
 template <class Which>
 std::string encode_offset_request(const std::vector<TopicPartitions>& partitions, Which which,
-                                  bool reads_committed) {
+                                  bool reads_committed, std::int32_t replica = -1) {
     Writer body;
-    body.int32(-1);  // no replica asks
+    body.int32(replica);
     body.int8(reads_committed ? 1 : 0);
     body.compact_elements(partitions, [&](const TopicPartitions& topic) {
         body.compact_string(topic.topic);
@@ -43,6 +43,11 @@ std::string encode_list_offsets(const PartitionOffsets& which, bool read_committ
         topics_in(which),
         [&](const std::string& topic, std::int32_t number) { return which.at({topic, number}); },
         read_committed);
+}
+
+std::string encode_list_log_ends(const std::vector<TopicPartitions>& partitions) {
+    return encode_offset_request(
+        partitions, [](const std::string&, std::int32_t) { return kLatestOffset; }, false, 0);
 }
 
 Result<std::vector<ListedOffset>> decode_list_offsets(std::string_view body) {

@@ -17,6 +17,10 @@ namespace ballast::kafka {
 constexpr std::int64_t kLatestOffset = -1;
 constexpr std::int64_t kEarliestOffset = -2;
 
+// In a tiered topic, each search for a time and each fetch of old records takes one of a broker's
+// ten remote readers. Once a hundred wait for them, its consumers get errors.
+constexpr std::size_t kMostRemoteReads = 10;
+
 struct ListedOffset {
     std::string topic;
     std::int32_t partition = 0;
@@ -32,6 +36,9 @@ std::string encode_list_offsets(const std::vector<TopicPartitions>& partitions, 
 std::string encode_list_stable_offsets(const std::vector<TopicPartitions>& partitions);
 // Each partition has its own `which`. With `read_committed`, the latest offset is the stable one.
 std::string encode_list_offsets(const PartitionOffsets& which, bool read_committed);
+// Asks as a replica does, so the answers include the records above the high watermarks. Unlike a
+// replica's Fetch, it changes nothing on the leader, and needs only the right to describe.
+std::string encode_list_log_ends(const std::vector<TopicPartitions>& partitions);
 // Errors: invalid.
 Result<std::vector<ListedOffset>> decode_list_offsets(std::string_view body);
 

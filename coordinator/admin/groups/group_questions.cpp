@@ -177,6 +177,29 @@ net::awaitable<Result<void>> ask_share_offsets(kafka::Exchange& exchange, const 
     co_return Result<void>{};
 }
 
+// Any of the topics may be tiered, so a request searches only a few partitions for a time.
+std::vector<std::vector<kafka::TopicPartitions>> offset_requests(
+    std::vector<kafka::TopicPartitions> topics, std::int64_t which) {
+    if (which < 0) {
+        return {std::move(topics)};
+    }
+    std::vector<std::vector<kafka::TopicPartitions>> requests;
+    std::size_t count = 0;
+    for (const auto& [topic, partitions] : topics) {
+        for (const auto partition : partitions) {
+            if (count++ % kafka::kMostRemoteReads == 0) {
+                requests.emplace_back();
+            }
+            auto& request = requests.back();
+            if (request.empty() || request.back().topic != topic) {
+                request.push_back({topic, {}});
+            }
+            request.back().partitions.push_back(partition);
+        }
+    }
+    return requests;
+}
+
 }  // namespace
 
 net::awaitable<Result<kafka::Metadata>> ask_offsets_topic(kafka::Exchange& exchange,
@@ -229,9 +252,14 @@ net::awaitable<Result<ToldGroups>> ask_groups(kafka::Exchange& exchange, Names n
 net::awaitable<Result<std::vector<kafka::ListedOffset>>> ask_offsets(
     kafka::Exchange& exchange, std::vector<kafka::TopicPartitions> partitions, std::int64_t which,
     kafka::CallLimit limit) {
-    co_return co_await exchange.ask(ApiKey::list_offsets,
-                                    kafka::encode_list_offsets(partitions, which),
-                                    kafka::decode_list_offsets, limit);
+    std::vector<kafka::ListedOffset> all;
+    for (const auto& some : offset_requests(std::move(partitions), which)) {
+        CO_TRY(auto listed,
+               co_await exchange.ask(ApiKey::list_offsets, kafka::encode_list_offsets(some, which),
+                                     kafka::decode_list_offsets, limit));
+        std::ranges::move(listed, std::back_inserter(all));
+    }
+    co_return all;
 }
 
 }  // namespace ballast

@@ -104,6 +104,29 @@ TEST_F(TruncationTest, KeepsWhatArrivesAfterThePreview) {
     EXPECT_THAT(deleted_, testing::ElementsAre(testing::Pair(0, 30), testing::Pair(1, 100)));
 }
 
+TEST_F(TruncationTest, SearchesOnlyTenPartitionsInARequest) {
+    constexpr auto kList = std::to_underlying(kafka::ApiKey::list_offsets);
+    auto& partitions = kafka_.topics["orders"].partitions;
+    partitions.assign(25, partitions.front());
+    std::vector<std::size_t> sizes;
+    first_.responders[kList] = [&](std::string_view request) {
+        kafka::Reader in(request.substr(request.find("orders") + 6));
+        std::vector<std::int32_t> numbers(sizes.emplace_back(in.compact_array(17)));
+        kafka::Writer out;
+        out.int32(0);
+        out.compact_array(1);
+        out.compact_string("orders");
+        out.compact_elements(numbers, [&](std::int32_t /*unread*/) {
+            out.int32(in.int32());
+            in.raw(13);
+            out.raw(std::string(23, 0));  // It has no error, and the offset 0.
+        });
+        return out.take() + std::string(2, 0);
+    };
+    (void)plan(R"({"before_timestamp": 5})");
+    EXPECT_THAT(sizes, testing::ElementsAre(25, 25, 10, 10, 5));
+}
+
 TEST_F(TruncationTest, KeepsEverythingFromTheFirstRecordWithoutATimestamp) {
     timestamps_[0][10] = timestamps_[1][40] = timestamps_[1][99] = -1;
     const auto planned = plan(R"({"before_timestamp": 5})").value().body;

@@ -40,6 +40,8 @@ TEST(GroupMessages, AskForManyAtOnce) {
     EXPECT_EQ(encode_list_offsets({{"t", {1}}}, kLatestOffset),
               "\xff\xff\xff\xff\0\x02\x02t\x02\0\0\0\x01\xff\xff\xff\xff"
               "\xff\xff\xff\xff\xff\xff\xff\xff\0\0\0"s);
+    EXPECT_EQ(encode_list_log_ends({{"t", {1}}}),
+              "\0\0\0\0"s + encode_list_offsets({{"t", {1}}}, kLatestOffset).substr(4));
 }
 
 TEST(GroupMessages, TellTheGroupsOfACoordinator) {
