@@ -5,6 +5,7 @@
 #include "common/kafka/broker_questions.hpp"
 #include "common/kafka/incremental_alter_configs.hpp"
 #include "common/kafka/produce.hpp"
+#include "common/kafka/share_group_offsets.hpp"
 #include "common/net/run_here.hpp"
 #include "coordinator/admin/direct_agents.hpp"
 #include "coordinator/admin/groups/group_changes.hpp"
@@ -85,8 +86,11 @@ class BrokerLink final : public ClusterLink {
 
     Result<std::vector<kafka::ListedOffset>> list_offsets(std::int32_t broker,
                                                           const PartitionOffsets& which,
-                                                          bool read_committed) override {
-        return ask(broker, ApiKey::list_offsets, kafka::encode_list_offsets(which, read_committed),
+                                                          Visibility visibility) override {
+        return ask(broker, ApiKey::list_offsets,
+                   visibility == Visibility::written
+                       ? kafka::encode_list_log_ends(kafka::topics_in(which))
+                       : kafka::encode_list_offsets(which, visibility == Visibility::committed),
                    kafka::decode_list_offsets);
     }
 
@@ -136,6 +140,19 @@ class BrokerLink final : public ClusterLink {
             }
         }
         return fail(ErrorKind::unreachable, "no broker answers as its coordinator");
+    }
+
+    // A broker looks at the feature share.version before it looks for the group.
+    Result<bool> supports_share_groups(std::int32_t broker) override {
+        constexpr std::string_view kUnsupported = "UNSUPPORTED_VERSION";
+        const auto answer = ask(broker, ApiKey::describe_share_group_offsets,
+                                kafka::encode_describe_share_offsets({"ballast"}),
+                                kafka::decode_describe_share_offsets);
+        if (!answer) {
+            return answer.error().code == kUnsupported ? Result<bool>(false)
+                                                       : std::unexpected(answer.error());
+        }
+        return !answer->empty() && kafka::error_name(answer->front().error) != kUnsupported;
     }
 
     Result<void> produce(std::int32_t broker, const PartitionName& partition,

@@ -31,6 +31,9 @@ struct FetchedPages {
     std::map<PartitionName, Result<FetchedPage>> pages = {};  // It is empty if it was throttled.
 };
 
+// What the latest offset of a partition means.
+enum class Visibility : std::uint8_t { committed, replicated, written };
+
 // All calls block. Errors of all: unreachable, timed_out, refused (with Kafka's code), invalid.
 class ClusterLink {
   public:
@@ -48,12 +51,13 @@ class ClusterLink {
                                             const std::vector<kafka::TopicPartitions>& topics) = 0;
     virtual Result<std::vector<kafka::ListedOffset>> list_offsets(std::int32_t broker,
                                                                   const PartitionOffsets& which,
-                                                                  bool read_committed) = 0;
+                                                                  Visibility visibility) = 0;
     virtual Result<FetchedPages> fetch(std::int32_t broker, const PartitionOffsets& from,
                                        std::int32_t bytes, const FetchVisitor& visit) = 0;
     // It fails unless all groups can be read.
     virtual Result<std::vector<Group>> groups() = 0;
     virtual Result<bool> has_members(const std::string& group) = 0;
+    virtual Result<bool> supports_share_groups(std::int32_t broker) = 0;
 
     virtual Result<void> produce(std::int32_t broker, const PartitionName& partition,
                                  const Records& records) = 0;

@@ -45,7 +45,7 @@ bool belongs_to_source(const std::string& key, const CopyFacts& facts) {
     const auto factor = number_in({facts.target_defaults}, kDefaultFactor, kUnlimited);
     return key.ends_with(".throttled.replicas") || key.starts_with("remote.") ||
            key.starts_with("local.retention.") ||
-           (key == "min.insync.replicas" && number_in(facts.source, key, 1) > factor);
+           (key == kMinIsrKey && number_in(facts.source, key, 1) > factor);
 }
 
 // Before Kafka 3.6, one setting limits both directions, and until 4.0 it is their default.
@@ -120,6 +120,12 @@ CopySettings plan_copy(const CopyFacts& facts) {
         if (!source.value(key).empty()) {
             copy.created[key] = source.value(key);
         }
+    }
+    // An empty policy keeps every record, and older versions of Kafka cannot express it.
+    if (const auto policy = source.effective.find("cleanup.policy");
+        policy != source.effective.end() && trim(policy->second).empty()) {
+        copy.created[policy->first] = "delete";
+        copy.created["retention.ms"] = copy.created[kRetentionBytes] = "-1";
     }
     if (cleanup_of(source).bytes != kUnlimited) {
         copy.created[kRetentionBytes] = std::to_string(raised_retention(source));

@@ -19,6 +19,8 @@ struct TopicSettings {
 };
 
 inline constexpr std::int64_t kUnlimited = INT64_MAX;
+inline constexpr const char* kTieredKey = "remote.storage.enable";
+inline constexpr const char* kMinIsrKey = "min.insync.replicas";
 
 // How a topic removes records.
 struct Cleanup {

@@ -39,7 +39,6 @@ class CreationPlanner {
         TRY(auto originals, source_.settings(names, std::nullopt));
         std::vector<std::string> added;
         std::vector<std::string> existing;
-        std::set<std::string> tiered;
         for (const auto& name : names) {
             if (pinned_.contains(name)) {
                 continue;
@@ -48,8 +47,7 @@ class CreationPlanner {
             if (target_.find(name) != nullptr) {
                 existing.push_back(name);
             }
-            if (originals[name].value("remote.storage.enable") == "true") {
-                tiered.insert(name);
+            if (source_.is_tiered(name)) {
                 warned_
                     ["these topics use tiered storage, but their copies keep all records on the "
                      "brokers' disks"]
@@ -58,7 +56,7 @@ class CreationPlanner {
         }
         TRY(auto copies, target_.settings(existing, std::nullopt));
         TRY(const auto defaults, target_.broker_settings(target_default_keys()));
-        TRY(auto sizes, read_topic_sizes(source_, added, tiered));
+        TRY(auto sizes, read_topic_sizes(source_, added));
         for (const auto& name : names) {
             TRY_VOID(plan_topic(*source_.find(name), {originals[name], defaults, sizes[name].codec},
                                 copies[name]));
@@ -96,6 +94,8 @@ class CreationPlanner {
         for (const auto& [name, topic] : source_.topics()) {
             if (pattern.matches(name) && can_be_mirrored(name)) {
                 names.push_back(name);
+            } else if (pattern.matches(name) && !is_infrastructure_topic(name)) {
+                plan_.uncopyable.push_back(name);
             } else if (pattern.matches(name) && !kafka::is_internal(topic)) {
                 plan_.warnings.push_back(name +
                                          " is left out, because MirrorMaker reserves its name");
@@ -130,17 +130,18 @@ class CreationPlanner {
             needed += static_cast<double>(size.bytes) * static_cast<double>(factor);
         }
         plan_.needed_bytes = static_cast<std::int64_t>(std::min(needed, kLargest));
-        plan_.free_bytes = read_free_bytes(target_);
+        const auto space = read_free_space(target_);
+        plan_.free_bytes = space.transform([](const FreeSpace& free) { return free.bytes; });
         if (!plan_.free_bytes && plan_.needed_bytes > 0) {
             plan_.warnings.emplace_back(
                 "the free space is unknown, because not every broker of this cluster reports it");
         }
         // The rest is for uneven disks, new records and the estimate's error.
-        if (plan_.free_bytes && plan_.needed_bytes > *plan_.free_bytes / 10 * 9) {
+        if (space && plan_.needed_bytes > space->before_pause / 10 * 9) {
             const auto* const why = "the copies would fill the disks of this cluster";
             (plan_.ignores_free_space ? warned_ : refused_)[why].push_back(fmt::format(
-                "they need about {} with all replicas, and {} is free{}",
-                rounded_size(plan_.needed_bytes), rounded_size(*plan_.free_bytes),
+                "they need about {} with all replicas, and {} is free before the copy pauses{}",
+                rounded_size(plan_.needed_bytes), rounded_size(space->before_pause),
                 plan_.ignores_free_space ? ""
                                          : "; add disks or brokers, copy fewer --topics, or pass "
                                            "--ignore-free-space"));
@@ -300,9 +301,13 @@ Result<CreationPlan> plan_creation(CreationPlan plan, const MirrorState* earlier
     std::ranges::transform(plan.topics, std::inserter(names, names.end()), &MirroredTopic::name);
     TRY(const auto moved, read_moved_groups(source, plan.definition.groups, names));
     std::ranges::transform(moved.groups, std::back_inserter(plan.groups), &Group::name);
-    if (!moved.share_groups.empty()) {
-        plan.warnings.push_back("these share groups will get no position: " +
-                                join(moved.share_groups, ", "));
+    TRY(const bool takes_all,
+        moved.share_groups.empty() ? Result<bool>(true) : target.supports_share_groups());
+    if (!takes_all) {
+        plan.warnings.push_back(
+            "a cutover will refuse until this cluster has share groups, which need Kafka 4.2, "
+            "for: " +
+            join(std::vector(moved.share_groups.begin(), moved.share_groups.end()), ", "));
     }
     for (const auto& other : read_other_mirrors(target, plan.name)) {
         for (const auto& [id, taken] : other.topics) {

@@ -15,6 +15,8 @@ struct CreationPlan {
     std::vector<guard::TopicChange> changes = {};
     std::vector<std::string> groups = {};  // These read them now.
     std::vector<std::string> warnings = {};
+    std::vector<std::string> uncopyable =
+        {};                         // These match, and may hold an application's records.
     std::int64_t needed_bytes = 0;  // The new topics need so much on the target, with all replicas.
     std::optional<std::int64_t> free_bytes = {};
 };

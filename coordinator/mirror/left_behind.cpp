@@ -152,7 +152,7 @@ class LeftBehind {
                                [](auto& one) { return one.first; });
         TRY(auto starts, source.offsets(all, kafka::kEarliestOffset));
         TRY(auto stable, source.offsets(all, kStableOffset));
-        TRY(auto ends, source.offsets(all, kafka::kLatestOffset));
+        TRY(auto ends, source.offsets(all, kLogEndOffset));
         PartitionOffsets from;
         for (const auto& [name, groups] : readers_) {
             const auto next = std::max(groups.begin()->second, starts[name]);
@@ -160,6 +160,11 @@ class LeftBehind {
                 from[name] = next;
             }
         }
+        std::vector<std::string> names;
+        std::ranges::transform(kafka::topics_in(from), std::back_inserter(names),
+                               &kafka::TopicPartitions::topic);
+        // This shows which are tiered, unless the login may not describe their settings.
+        (void)source.settings(names, std::vector<std::string>{kTieredKey});
         source.prefetch(from);
         for (const auto& [name, groups] : readers_) {
             const auto log = source.log_of(name, starts[name], stable[name]);

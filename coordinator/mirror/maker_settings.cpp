@@ -128,10 +128,15 @@ std::int64_t default_tasks(const std::map<std::string, MirroredTopic>& topics, s
     return std::max(std::min({cores, partitions, std::int64_t{8}}), 1 + listed / kListedBytes);
 }
 
+bool is_infrastructure_topic(std::string_view topic) {
+    return topic.starts_with("__") || topic == "heartbeats" ||
+           topic.ends_with(".checkpoints.internal") ||
+           (topic.starts_with("mm2") && topic.ends_with(".internal"));
+}
+
 bool can_be_mirrored(std::string_view topic) {
-    return !topic.starts_with("__") && !topic.starts_with('.') && !topic.ends_with("heartbeats") &&
-           !topic.ends_with(".checkpoints.internal") &&
-           !(topic.starts_with("mm2") && topic.ends_with(".internal"));
+    return !is_infrastructure_topic(topic) && !topic.starts_with('.') &&
+           !topic.ends_with("heartbeats");
 }
 
 std::string position_key(const std::string& topic, std::int32_t partition) {

@@ -25,6 +25,8 @@ std::int64_t default_tasks(const std::map<std::string, MirroredTopic>& topics, s
 
 // False for Kafka's and MirrorMaker's own names, which MirrorMaker would skip or rename.
 bool can_be_mirrored(std::string_view topic);
+// Whether the name says that the topic belongs to Kafka, to its vendor or to another MirrorMaker.
+bool is_infrastructure_topic(std::string_view topic);
 
 // The key of a partition's position in the offsets topic.
 std::string position_key(const std::string& topic, std::int32_t partition);

@@ -14,11 +14,12 @@ using namespace std::chrono_literals;
 constexpr const char* kUnreadableRecords = "RECORDS_UNREADABLE";
 constexpr std::size_t kTopicsInRequest = 500;
 
-// Brokers answer these while a leader or a group coordinator changes.
+// Brokers answer these while a leader or a group coordinator changes, or the remote index loads.
 constexpr auto kPassingErrors = std::to_array<std::string_view>(
     {"NOT_LEADER_OR_FOLLOWER", "LEADER_NOT_AVAILABLE", "OFFSET_NOT_AVAILABLE",
      "UNKNOWN_TOPIC_OR_PARTITION", "KAFKA_STORAGE_ERROR", "NOT_ENOUGH_REPLICAS", "NOT_CONTROLLER",
-     "NOT_COORDINATOR", "COORDINATOR_NOT_AVAILABLE", "COORDINATOR_LOAD_IN_PROGRESS"});
+     "NOT_COORDINATOR", "COORDINATOR_NOT_AVAILABLE", "COORDINATOR_LOAD_IN_PROGRESS",
+     "REPLICA_NOT_AVAILABLE"});
 
 LogRecord summary_of(const kafka::FetchedRecord& record) {
     const std::hash<kafka::FetchedRecord::Bytes> hash;
@@ -161,6 +162,9 @@ Result<std::map<std::string, TopicSettings>> MirrorCluster::settings(
                     settings.own.insert(entry.name);
                 }
             }
+            if (settings.value(kTieredKey) == "true") {
+                tiered_.insert(topic.resource.name);
+            }
         }
     }
     return all;
@@ -180,60 +184,93 @@ Result<Settings> MirrorCluster::broker_settings(const std::vector<std::string>& 
     return settings;
 }
 
-std::vector<kafka::LogDirs> MirrorCluster::log_dirs(
+std::map<std::int32_t, kafka::LogDirs> MirrorCluster::log_dirs(
     const std::vector<kafka::TopicPartitions>& topics) {
-    std::vector<kafka::LogDirs> all;
+    std::map<std::int32_t, kafka::LogDirs> all;
     for (const auto broker : brokers_) {
-        auto answer = link_->log_dirs(broker, topics);
-        if (!answer || answer->directories.empty()) {
-            return {};
+        if (auto answer = link_->log_dirs(broker, topics); answer && !answer->directories.empty()) {
+            all[broker] = std::move(*answer);
         }
-        all.push_back(std::move(*answer));
     }
     return all;
 }
 
-// It moves each partition that has answered from `which` to `found`.
-Result<void> MirrorCluster::list_offsets_once(PartitionOffsets& which, bool read_committed,
-                                              PartitionOffsets& found) {
-    std::map<std::int32_t, PartitionOffsets> by_leader;
-    for (const auto& entry : which) {
-        TRY(const auto leader, leader_of(entry.first));
-        by_leader[leader].insert(entry);
-    }
-    for (const auto& [leader, partitions] : by_leader) {
-        const auto answer = link_->list_offsets(leader, partitions, read_committed);
-        if (!answer) {
-            return std::unexpected(in_context(answer.error(), fmt::format("broker {}", leader)));
+// It leaves out the partitions without a leader. A negative offset is never read from remote
+// storage.
+std::map<std::int32_t, std::vector<PartitionOffsets>> MirrorCluster::requests_by_leader(
+    const PartitionOffsets& partitions, std::size_t most) const {
+    std::map<std::int32_t, std::vector<PartitionOffsets>> requests;
+    std::map<std::int32_t, std::size_t> remote_reads;
+    for (const auto& [name, offset] : partitions) {
+        const auto leader = leader_of(name);
+        if (!leader) {
+            continue;
         }
-        for (const auto& listed : *answer) {
-            const PartitionName name{listed.topic, listed.partition};
-            if (const auto read = kafka::check_error(listed.error, {}); !read) {
-                return std::unexpected(in_context(read.error(), to_string(name)));
-            }
-            if (which.erase(name) > 0) {
-                found[name] = listed.offset;
-            }
+        auto& of_leader = requests[*leader];
+        auto& remote = remote_reads[*leader];
+        if (of_leader.empty() || of_leader.back().size() == most ||
+            remote == kafka::kMostRemoteReads) {
+            of_leader.emplace_back();
+            remote = 0;
         }
+        of_leader.back()[name] = offset;
+        remote += offset >= 0 && is_tiered(name.first) ? 1U : 0U;
     }
-    return which.empty() ? Result<void>()
-                         : fail(ErrorKind::invalid, "the answer lacks a partition");
+    return requests;
 }
 
-Result<PartitionOffsets> MirrorCluster::offsets(PartitionOffsets which, bool read_committed) {
+// It moves each partition that has answered from `which` to `found`, and returns the first failure.
+Result<void> MirrorCluster::list_offsets_once(PartitionOffsets& which, Visibility visibility,
+                                              PartitionOffsets& found) {
+    Result<void> first;
+    const auto note = [&](const Error& error) { first = first ? std::unexpected(error) : first; };
+    for (const auto& [leader, requests] : requests_by_leader(which, SIZE_MAX)) {
+        for (const auto& request : requests) {
+            const auto answer = link_->list_offsets(leader, request, visibility);
+            if (!answer) {
+                note(in_context(answer.error(), fmt::format("broker {}", leader)));
+                break;
+            }
+            for (const auto& listed : *answer) {
+                const PartitionName name{listed.topic, listed.partition};
+                if (const auto read = kafka::check_error(listed.error, {}); !read) {
+                    note(in_context(read.error(), to_string(name)));
+                } else if (which.erase(name) > 0) {
+                    found[name] = listed.offset;
+                }
+            }
+        }
+    }
+    if (!first || which.empty()) {
+        return first;
+    }
+    TRY_VOID(leader_of(which.begin()->first));
+    return fail(ErrorKind::invalid, "the answer lacks a partition");
+}
+
+Result<PartitionOffsets> MirrorCluster::offsets(PartitionOffsets which, Visibility visibility) {
     PartitionOffsets found;
     TRY_VOID(
-        retry("read the offsets", [&] { return list_offsets_once(which, read_committed, found); }));
+        retry("read the offsets", [&] { return list_offsets_once(which, visibility, found); }));
     return found;
 }
 
 Result<PartitionOffsets> MirrorCluster::offsets(const std::vector<PartitionName>& partitions,
                                                 std::int64_t which) {
+    const auto visibility = which == kStableOffset   ? Visibility::committed
+                            : which == kLogEndOffset ? Visibility::written
+                                                     : Visibility::replicated;
     PartitionOffsets asked;
     for (const auto& partition : partitions) {
-        asked[partition] = which == kStableOffset ? kafka::kLatestOffset : which;
+        asked[partition] = visibility == Visibility::replicated ? which : kafka::kLatestOffset;
     }
-    return offsets(std::move(asked), which == kStableOffset);
+    return offsets(std::move(asked), visibility);
+}
+
+PartitionOffsets MirrorCluster::available_offsets(PartitionOffsets which) {
+    PartitionOffsets found;
+    (void)list_offsets_once(which, Visibility::replicated, found);
+    return found;
 }
 
 // The broker does not answer on this connection during the throttle time.
@@ -280,17 +317,7 @@ void MirrorCluster::prefetch(const PartitionOffsets& from) {
     // The bytes hold a batch of a producer with the defaults, or one of MirrorMaker.
     const std::int32_t bytes = side_ == Side::source ? 32 << 10 : 96 << 10;
     prefetched_.clear();
-    std::map<std::int32_t, std::vector<PartitionOffsets>> requests;
-    for (const auto& entry : from) {
-        if (const auto leader = leader_of(entry.first)) {
-            auto& of_leader = requests[*leader];
-            if (of_leader.empty() || of_leader.back().size() == kPartitionsInRequest) {
-                of_leader.emplace_back();
-            }
-            of_leader.back().insert(entry);
-        }
-    }
-    for (const auto& [leader, of_leader] : requests) {
+    for (const auto& [leader, of_leader] : requests_by_leader(from, kPartitionsInRequest)) {
         for (const auto& request : of_leader) {
             std::map<PartitionName, std::vector<LogRecord>> records;
             const auto fetched = fetch_unthrottled(leader, request, bytes,
@@ -353,6 +380,11 @@ Result<std::vector<Group>> MirrorCluster::groups() {
 
 Result<bool> MirrorCluster::has_members(const std::string& group) {
     return retry("describe the group " + group, [&] { return link_->has_members(group); });
+}
+
+Result<bool> MirrorCluster::supports_share_groups() {
+    return ask_any_broker("find out whether share groups are enabled",
+                          [&](std::int32_t id) { return link_->supports_share_groups(id); });
 }
 
 // A request without an answer is not repeated, because it could overtake a later value.

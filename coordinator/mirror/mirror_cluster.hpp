@@ -9,8 +9,10 @@
 
 namespace ballast::mirror {
 
-// Stands for the last stable offset in offsets().
+// In offsets(), these stand for the last stable offset and for the end of the leader's log. The
+// latter is above the latest offset while records wait for their replicas.
 inline constexpr std::int64_t kStableOffset = -100;
+inline constexpr std::int64_t kLogEndOffset = -101;
 
 struct Patience {
     std::chrono::milliseconds failures = {};    // Each request is repeated for so long.
@@ -44,14 +46,22 @@ class MirrorCluster {
     Result<std::map<std::string, TopicSettings>> settings(
         const std::vector<std::string>& topics,
         const std::optional<std::vector<std::string>>& keys);
+    // It is known once settings() has read remote.storage.enable. A request then searches or
+    // fetches only a few partitions of such topics.
+    bool is_tiered(const std::string& topic) const { return tiered_.contains(topic); }
     Result<Settings> broker_settings(const std::vector<std::string>& keys);
-    // Returns one answer for each broker, or none unless all of them answer and allow it.
-    std::vector<kafka::LogDirs> log_dirs(const std::vector<kafka::TopicPartitions>& topics);
+    // It leaves out the brokers that do not answer, or do not allow it.
+    std::map<std::int32_t, kafka::LogDirs> log_dirs(
+        const std::vector<kafka::TopicPartitions>& topics);
+    std::size_t broker_count() const { return brokers_.size(); }
 
     // They fail unless every partition answers. `which` is as in list_offsets.hpp.
     Result<PartitionOffsets> offsets(const std::vector<PartitionName>& partitions,
                                      std::int64_t which);
-    Result<PartitionOffsets> offsets(PartitionOffsets which, bool read_committed = false);
+    Result<PartitionOffsets> offsets(PartitionOffsets which,
+                                     Visibility visibility = Visibility::replicated);
+    // It asks once, and leaves out the partitions that fail.
+    PartitionOffsets available_offsets(PartitionOffsets which);
 
     // Visits the committed records of one fetch.
     Result<FetchedPage> fetch(const PartitionName& partition, std::int64_t from, std::int32_t bytes,
@@ -64,6 +74,7 @@ class MirrorCluster {
 
     Result<std::vector<Group>> groups();
     Result<bool> has_members(const std::string& group);
+    Result<bool> supports_share_groups();
 
     Result<void> produce(const PartitionName& partition, const Records& records);
     Result<void> await_coordinator(const std::string& group);
@@ -83,6 +94,7 @@ class MirrorCluster {
     std::string id_;
     std::vector<std::int32_t> brokers_;
     std::map<std::string, kafka::Topic> topics_;
+    std::set<std::string> tiered_;
     std::map<PartitionName, Page> prefetched_;
     PartitionName last_partition_;
     Page last_page_;
@@ -93,7 +105,9 @@ class MirrorCluster {
     auto ask_any_broker(std::string_view what, Attempt attempt);
     bool wait_for_retry(const Error& error, SteadyTime began);
     Result<std::int32_t> leader_of(const PartitionName& partition) const;
-    Result<void> list_offsets_once(PartitionOffsets& which, bool read_committed,
+    std::map<std::int32_t, std::vector<PartitionOffsets>> requests_by_leader(
+        const PartitionOffsets& partitions, std::size_t most) const;
+    Result<void> list_offsets_once(PartitionOffsets& which, Visibility visibility,
                                    PartitionOffsets& found);
     Result<FetchedPages> fetch_unthrottled(std::int32_t broker, const PartitionOffsets& from,
                                            std::int32_t bytes, const FetchVisitor& visit);

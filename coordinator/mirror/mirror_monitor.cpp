@@ -33,7 +33,7 @@ Result<void> MirrorMonitor::store_positions(MirrorSurvey& survey) {
     find_missed_records(survey, moved.groups, missed_);
     TRY(const auto positions, translate_groups(survey, moved.groups, pass_));
     Records changes;
-    put(changes, "group", positions, survey.state.groups);
+    put_positions(changes, positions, moved.share_groups, survey.state.groups);
     return store_.write(survey.target, changes);
 }
 

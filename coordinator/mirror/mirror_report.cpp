@@ -20,7 +20,7 @@ struct ProblemKind {
     std::string_view next_step;  // NAME stands for the mirror.
 };
 
-constexpr std::array<ProblemKind, 11> kProblemKinds{{
+constexpr std::array<ProblemKind, 14> kProblemKinds{{
     {kMirrorStopped, "start `ballast mirror run NAME`, or repeat a switch that was interrupted"},
     {kMirrorStalled, "remove the cause, and restart `ballast mirror run NAME`"},
     {kLagUnknown, "check both clusters, and the log of `ballast mirror run NAME`"},
@@ -42,9 +42,22 @@ constexpr std::array<ProblemKind, 11> kProblemKinds{{
     {kNotCopied, "repeat `ballast mirror create NAME`, with the source's --command-config"},
     {kPositionsOld, "check that the source's login may describe the groups"},
     {kLateWrites, "move the remaining producers to this cluster, and recover those records"},
+    {kUnreplicated,
+     "bring the source's replicas back in sync, and the mirror copies these records. To give them "
+     "up, cut over with --accept-loss-in TOPIC"},
+    {kMirrorPaused,
+     "add disks or brokers and rebalance, or delete records; the copy then resumes by itself. To "
+     "copy anyway, pass --ignore-free-space to `ballast mirror run NAME`, or set ignoreFreeSpace "
+     "for the mirror in Helm's values"},
+    {kSpaceUnknown,
+     "let the mirror's user DESCRIBE the cluster: repeat `ballast mirror create NAME` with --user "
+     "and the source's --command-config"},
 }};
 
-constexpr std::array<ProblemKind, 2> kSwitchProblemKinds{{
+constexpr std::array<ProblemKind, 3> kSwitchProblemKinds{{
+    {kShareGroup,
+     "if the group is not to move, repeat `ballast mirror create NAME` without it in --groups. To "
+     "give its unread records up, cut over with --accept-loss-in TOPIC"},
     {kLeftBehind,
      "let the group finish these records on the source, or repeat `ballast mirror create NAME` "
      "with the topic in --topics. To give them up, cut over with --accept-loss-in TOPIC"},
@@ -121,7 +134,8 @@ MirrorReport report_on(const MirrorState& state, Millis now) {
         problems.push_back({kLagUnknown, printable(reading.failure)});
     }
     for (const auto& problem : reading.problems) {
-        if (runs || problem.code != kMirrorStalled) {
+        if (runs || (problem.code != kMirrorStalled && problem.code != kMirrorPaused &&
+                     problem.code != kSpaceUnknown)) {
             problems.push_back({printable(problem.code), printable(problem.message)});
         }
     }

@@ -16,7 +16,11 @@ inline constexpr const char* kRetentionShorter = "MIRROR_RETENTION_SHORTER";
 inline constexpr const char* kNotCopied = "MIRROR_NOT_COPIED";
 inline constexpr const char* kPositionsOld = "MIRROR_POSITIONS_OLD";
 inline constexpr const char* kLateWrites = "MIRROR_LATE_WRITES";
+inline constexpr const char* kUnreplicated = "MIRROR_SOURCE_UNREPLICATED";
+inline constexpr const char* kMirrorPaused = "MIRROR_PAUSED";
+inline constexpr const char* kSpaceUnknown = "MIRROR_SPACE_UNKNOWN";
 // Only a switch reports these.
+inline constexpr const char* kShareGroup = "SHARE_GROUP";
 inline constexpr const char* kLeftBehind = "UNREAD_RECORDS_LEFT_BEHIND";
 inline constexpr const char* kPositionExpired = "POSITION_EXPIRED";
 inline constexpr const char* kGroupActive = "GROUP_ACTIVE";

@@ -108,6 +108,7 @@ Result<AdminAnswer> post_failover(const AdminCluster& cluster, const AdminReques
         .event = fmt::format("failed over the mirror {} with {}; {}", name,
                              counted(outcome->groups.size(), "consumer group"), lines.front())};
     answer.body["consequences"] = text_array(lines);
+    answer.body["skipped_groups"] = text_array(outcome->skipped_groups);
     return answer;
 }
 

@@ -136,6 +136,18 @@ Result<void> read_positions(const JsonView& view, const std::string& rest, Group
     return {};
 }
 
+Result<void> read_share_positions(const JsonView& view, const std::string& rest,
+                                  MirrorState& state) {
+    state.share_groups.insert(rest.substr(rest.find(':') + 1));
+    return read_positions(view, rest, state.groups);
+}
+
+Result<void> read_lost_topics(const JsonView& view, MirrorState& state) {
+    TRY(const auto topics, view.strings("topics"));
+    state.lost_topics = {topics.begin(), topics.end()};
+    return {};
+}
+
 // A key of a later version is ignored.
 Result<void> read_state_record(const std::string& key, const std::string& text,
                                MirrorState& state) {
@@ -150,6 +162,8 @@ Result<void> read_state_record(const std::string& key, const std::string& text,
            : kind == "progress" ? read_progress(view, state.progress[rest])
            : kind == "history"  ? read_checkpoints(view, rest, state)
            : kind == "group"    ? read_positions(view, rest, state.groups)
+           : kind == "share"    ? read_share_positions(view, rest, state)
+           : kind == "loss"     ? read_lost_topics(view, state)
            : kind == "given"    ? read_positions(view, rest, state.given)
                                 : Result<void>();
 }
@@ -309,6 +323,25 @@ void put(Records& records, const std::string& id, const History& history, const 
         }
         records[prefix + std::to_string(time)] = to_json(object_of({{"offsets", text}}));
     }
+}
+
+void put_lost_topics(Records& records, const std::set<std::string>& topics) {
+    Json::Value out;
+    for (const auto& topic : topics) {
+        out["topics"].append(topic);
+    }
+    records["loss"] = topics.empty() ? "" : to_json(out);
+}
+
+void put_positions(Records& records, const GroupPositions& groups,
+                   const std::set<std::string>& share_groups, const GroupPositions& earlier) {
+    GroupPositions shared;
+    GroupPositions others;
+    for (const auto& group : groups) {
+        (share_groups.contains(group.first) ? shared : others).insert(group);
+    }
+    put(records, "group", others, earlier);
+    put(records, "share", shared, earlier);
 }
 
 void put(Records& records, const char* kind, const GroupPositions& groups,

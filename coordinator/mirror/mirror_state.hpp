@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -123,7 +124,9 @@ struct MirrorState {
     std::map<std::string, TopicProgress> progress = {};
     std::map<std::string, History> history = {};
     GroupPositions groups = {};
+    std::set<std::string> share_groups = {};  // These of `groups` are share groups.
     GroupPositions given = {};
+    std::set<std::string> lost_topics = {};  // The cutover has accepted a loss in these.
 };
 
 // The values of a compacted topic by their keys. An empty value is a tombstone.
@@ -142,7 +145,11 @@ void put(Records& records, const std::string& id, const MirroredTopic& topic);
 void put(Records& records, const std::string& id, const TopicProgress& progress);
 // What `stored` has of this topic's history, and `history` lacks, is removed.
 void put(Records& records, const std::string& id, const History& history, const Records& stored);
-// `kind` is "group" or "given". What `earlier` has and `groups` lacks is removed.
+void put_lost_topics(Records& records, const std::set<std::string>& topics);
+// It replaces the positions of all groups that `earlier` has.
+void put_positions(Records& records, const GroupPositions& groups,
+                   const std::set<std::string>& share_groups, const GroupPositions& earlier);
+// `kind` is "group", "share" or "given". What `earlier` has and `groups` lacks is removed.
 void put(Records& records, const char* kind, const GroupPositions& groups,
          const GroupPositions& earlier);
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "common/base/plural.hpp"
+#include "common/base/text.hpp"
 #include "coordinator/mirror/maker_settings.hpp"
 
 namespace ballast::mirror {
@@ -46,10 +47,9 @@ Result<MovedGroups> read_moved_groups(MirrorCluster& source, const std::string& 
             continue;
         }
         if (group.type == kafka::GroupType::share) {
-            moved.share_groups.push_back(group.name);
-        } else {
-            moved.groups.push_back(std::move(group));
+            moved.share_groups.insert(group.name);
         }
+        moved.groups.push_back(std::move(group));
     }
     return moved;
 }
@@ -138,16 +138,25 @@ Result<void> MirrorSurvey::take_samples(const CompactedTopic& offsets) {
     }
     TRY(const auto target_ends, target.offsets(all, kafka::kLatestOffset));
     TRY(const auto target_starts, target.offsets(all, kafka::kEarliestOffset));
+    TRY(const auto written_ends, source.offsets(all, kLogEndOffset));
     TRY(const auto starts, source.offsets(all, kafka::kEarliestOffset));
     TRY(const auto stable, source.offsets(all, kStableOffset));
     TRY(const auto ends, source.offsets(all, kafka::kLatestOffset));
-    TRY(auto originals, source.settings(names, cleanup_keys()));
-    TRY(auto copies, target.settings(names, cleanup_keys()));
+    auto keys = cleanup_keys();
+    keys.insert(keys.end(), {kTieredKey, kMinIsrKey});
+    TRY(auto originals, source.settings(names, keys));
+    TRY(auto copies, target.settings(names, keys));
     for (const auto& [id, topic] : topics) {
         auto& sample = samples[id] = {.source = cleanup_of(originals[topic.name]),
                                       .target = cleanup_of(copies[topic.name]),
                                       .is_repartition = is_repartition_topic(topic.name)};
+        const auto min_isr = parse_integer(originals[topic.name].value(kMinIsrKey)).value_or(1);
         for (const auto& name : partitions_of(topic.name, topic.partitions)) {
+            const auto& replicas = source.find(topic.name)->partitions[sample.partitions.size()];
+            if (std::ssize(replicas.isr) <
+                std::min<std::int64_t>(min_isr, std::ssize(replicas.replicas))) {
+                under_min_isr_.insert(name);
+            }
             // A position without progress is that of an earlier topic of this name.
             sample.partitions.push_back(
                 {.last_copied =
@@ -158,30 +167,58 @@ Result<void> MirrorSurvey::take_samples(const CompactedTopic& offsets) {
                  .target_end = target_ends.at(name),
                  .start = starts.at(name),
                  .stable = stable.at(name),
-                 .end = ends.at(name)});
+                 .end = ends.at(name),
+                 .written_end = written_ends.at(name)});
         }
     }
     return {};
 }
 
-// Only a reading before a deletion can tell that the records were old. Without an answer, their
-// deletion counts as a loss.
-void MirrorSurvey::find_expiring_records() {
-    constexpr Millis kAhead = 60'000;
+// Only a reading before a deletion can tell that the records were old. Without an answer, the
+// earlier one holds, and the deletion of later records counts as a loss.
+void MirrorSurvey::find_expiring_records(RemoteSearches* searches) {
+    constexpr Millis kMinute = 60'000;
+    constexpr Millis kRemoteInterval = 5 * kMinute;
+    constexpr std::size_t kRemoteInReading = 3 * kafka::kMostRemoteReads;
     PartitionOffsets times;
-    std::map<PartitionName, PartitionSample*> asked;
+    std::map<PartitionName, PartitionSample*> wanted;
+    std::multimap<Millis, std::pair<PartitionName, Millis>> remote;  // The key is when it is due.
     for (auto& [id, topic] : samples) {
+        const auto earlier = state.progress.find(id);
         for (const auto& name : partitions_of(topics[id].name, topics[id].partitions)) {
-            auto& sample = topic.partitions[static_cast<std::size_t>(name.second)];
+            const auto number = static_cast<std::size_t>(name.second);
+            auto& sample = topic.partitions[number];
             const auto first = topic.source.compacts ? 0 : sample.last_copied.value_or(-1) + 1;
-            if (topic.source.ms < began && std::max(first, sample.start) < sample.stable) {
-                times[name] = began + kAhead - topic.source.ms;
-                asked[name] = &sample;
+            if (topic.source.ms >= began || std::max(first, sample.start) >= sample.stable) {
+                continue;
+            }
+            wanted[name] = &sample;
+            if (earlier != state.progress.end() && number < earlier->second.partitions.size()) {
+                sample.expiring = earlier->second.partitions[number].expiring;
+            }
+            if (const auto time = began + kMinute - topic.source.ms;
+                !source.is_tiered(name.first)) {
+                times[name] = time;
+            } else if (searches != nullptr) {
+                remote.emplace((*searches)[name], std::pair(name, time));
             }
         }
     }
-    for (const auto& [name, offset] : source.offsets(times).value_or(PartitionOffsets())) {
-        asked[name]->expiring = offset < 0 ? asked[name]->end : offset;
+    // An answer must last until the partition has its next turn, even with one reading a minute.
+    const auto ahead =
+        kRemoteInterval + kMinute * static_cast<Millis>(remote.size() / kRemoteInReading);
+    const auto most = times.size() + kRemoteInReading;
+    for (const auto& [due, search] : remote) {
+        if (due <= began && times.size() < most) {
+            times[search.first] = search.second + ahead;
+            (*searches)[search.first] = began + kMinute;
+        }
+    }
+    for (const auto& [name, offset] : source.available_offsets(times)) {
+        wanted[name]->expiring = offset < 0 ? wanted[name]->end : offset;
+        if (searches != nullptr && source.is_tiered(name.first)) {
+            (*searches)[name] = began + kRemoteInterval;
+        }
     }
 }
 
@@ -209,6 +246,7 @@ CopiedPartition MirrorSurvey::logs_of(const SurveyedPartition& partition) {
 // Aborted records and transaction markers are never copied, so they are passed over here.
 Result<void> MirrorSurvey::find_oldest_records(bool is_thorough) {
     constexpr std::size_t kMostPartitions = 200;
+    constexpr std::int64_t kLocalTail = 1000;  // The last offsets are taken to be on the broker.
     std::vector<std::tuple<bool, std::int64_t, PartitionName>> waiting;
     for (const auto& [name, partition] : partitions) {
         if (const auto lead = partition.progress->done - partition.sample->stable; lead < 0) {
@@ -216,10 +254,14 @@ Result<void> MirrorSurvey::find_oldest_records(bool is_thorough) {
         }
     }
     std::ranges::sort(waiting);
-    waiting.resize(is_thorough ? waiting.size() : std::min(waiting.size(), kMostPartitions));
     PartitionOffsets from;
+    std::size_t remote_reads = 0;
     for (const auto& [has_moved, lead, name] : waiting) {
-        from[name] = partitions.at(name).progress->done;
+        const bool may_be_remote = source.is_tiered(name.first) && -lead > kLocalTail;
+        if (is_thorough || (from.size() < kMostPartitions &&
+                            (!may_be_remote || remote_reads++ < kafka::kMostRemoteReads))) {
+            from[name] = partitions.at(name).progress->done;
+        }
     }
     source.prefetch(from);
     for (const auto& [name, done] : from) {
@@ -243,6 +285,23 @@ Result<void> MirrorSurvey::find_oldest_records(bool is_thorough) {
         }
     }
     return {};
+}
+
+// Under min ISR, a leader still acknowledges writes with acks=1, but hides them from consumers.
+// Otherwise records wait for their replicas only briefly, which matters to a cutover alone.
+void MirrorSurvey::find_unreplicated_records(bool is_thorough) {
+    for (const auto& [name, partition] : partitions) {
+        const auto hidden = partition.sample->written_end - partition.sample->end;
+        if (hidden > 0 && (is_thorough || under_min_isr_.contains(name))) {
+            records += hidden;
+            unreplicated.push_back(to_string(name));
+            problems.push_back(
+                {kUnreplicated,
+                 "the source has records that cannot be read until enough of its "
+                 "replicas are in sync, in",
+                 name.first, fmt::format("{} ({})", to_string(name), counted(hidden, "record"))});
+        }
+    }
 }
 
 void MirrorSurvey::sum_up() {
@@ -277,14 +336,15 @@ void MirrorSurvey::sum_up() {
     }
 }
 
-Result<void> MirrorSurvey::measure(CompactedTopic& offsets, bool is_thorough) {
+Result<void> MirrorSurvey::measure(CompactedTopic& offsets, bool is_thorough,
+                                   RemoteSearches* searches) {
     began = target.now();
     TRY_VOID(source.read_topics({.all = true, .names = {}}));
     TRY_VOID(target.read_topics({.all = true, .names = {}}));
     TRY_VOID(compare_topics());
     TRY_VOID(offsets.refresh(target));
     TRY_VOID(take_samples(offsets));
-    find_expiring_records();
+    find_expiring_records(searches);
     const ReadingTimes times{state.reading.measured, began, target.now()};
     for (const auto& [id, sample] : samples) {
         auto& progress = state.progress[id];
@@ -301,8 +361,28 @@ Result<void> MirrorSurvey::measure(CompactedTopic& offsets, bool is_thorough) {
         }
     }
     TRY_VOID(find_oldest_records(is_thorough));
+    find_unreplicated_records(is_thorough);
     sum_up();
     return {};
+}
+
+// Kafka reports no start offset before a share group's first acknowledgement in a partition, nor
+// while its share coordinator fails. An earlier position is safe, and so is that of an empty log.
+void MirrorSurvey::complete_start_offsets(Group& group) const {
+    const auto known = state.groups.find(group.name);
+    auto stored = known == state.groups.end() ? GroupPositions::mapped_type() : known->second;
+    for (auto& one : group.partitions) {
+        const auto found = partitions.find({one.topic, one.partition});
+        if (one.committed || found == partitions.end()) {
+            continue;
+        }
+        const auto& partition = found->second;
+        if (const auto& earlier = stored[partition.id]; earlier.contains(one.partition)) {
+            one.committed = earlier.at(one.partition).source;
+        } else if (partition.sample->start >= partition.sample->stable) {
+            one.committed = partition.sample->stable;
+        }
+    }
 }
 
 Result<MovedGroups> MirrorSurvey::read_groups() {
@@ -312,6 +392,11 @@ Result<MovedGroups> MirrorSurvey::read_groups() {
     }
     TRY(auto moved, read_moved_groups(source, state.definition.groups, names));
     TRY(const auto wanted, NamePattern::parse(state.definition.groups, "--groups"));
+    for (auto& group : moved.groups) {
+        if (group.type == kafka::GroupType::share) {
+            complete_start_offsets(group);
+        }
+    }
     // Kafka deletes the offsets with their topic, but the groups can still read its copy.
     for (const auto& [name, positions] : state.groups) {
         const bool reads_dropped = std::ranges::any_of(
@@ -319,6 +404,9 @@ Result<MovedGroups> MirrorSurvey::read_groups() {
         if (reads_dropped && wanted.matches(name) &&
             std::ranges::count(moved.groups, name, &Group::name) == 0) {
             moved.groups.emplace_back().name = name;
+            if (state.share_groups.contains(name)) {
+                moved.share_groups.insert(name);
+            }
         }
     }
     return moved;

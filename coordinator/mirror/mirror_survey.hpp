@@ -22,9 +22,9 @@ class NamePattern {
 
 // The source's groups that match a mirror's pattern and read one of its topics.
 struct MovedGroups {
-    std::vector<Group> groups = {};  // They have their offsets in all topics.
-    std::vector<std::string> share_groups = {};
-    std::set<std::string> read_topics = {};  // These two are of all groups, moved or not.
+    std::vector<Group> groups = {};           // They have their offsets in all topics.
+    std::set<std::string> share_groups = {};  // These are among `groups`.
+    std::set<std::string> read_topics = {};   // These two are of all groups, moved or not.
     std::set<std::string> all_names = {};
 };
 Result<MovedGroups> read_moved_groups(MirrorCluster& source, const std::string& pattern,
@@ -48,6 +48,10 @@ struct SurveyedPartition {
     TopicProgress::Partition* progress = nullptr;
 };
 
+// When each partition of a tiered topic may next be searched for the records that are about to
+// expire. Such a search reads a segment from the remote storage.
+using RemoteSearches = std::map<PartitionName, Millis>;
+
 class MirrorSurvey {
   public:
     // All three outlive the survey, which updates the state's progress.
@@ -55,8 +59,10 @@ class MirrorSurvey {
         : source(source_cluster), target(target_cluster), state(mirror) {}
 
     // `offsets` is MirrorMaker's topic. Without `is_thorough`, it looks for the oldest record only
-    // in the partitions that stand still and in those that are furthest behind.
-    Result<void> measure(CompactedTopic& offsets, bool is_thorough);
+    // in the partitions that stand still and in those that are furthest behind. Without `searches`,
+    // it searches no tiered topic.
+    Result<void> measure(CompactedTopic& offsets, bool is_thorough,
+                         RemoteSearches* searches = nullptr);
     Result<MovedGroups> read_groups();
     CopiedPartition logs_of(const SurveyedPartition& partition);
     // The history says nothing about a topic whose log has shrunk, so it is then empty.
@@ -77,15 +83,20 @@ class MirrorSurvey {
     std::int64_t stalled_seconds = 0;
     std::vector<std::string> behind;  // The partition that has waited longest comes first.
     std::vector<std::string> in_transaction;
-    std::vector<std::string> reserved;  // These topics match, but cannot be mirrored.
+    std::vector<std::string> unreplicated;  // They have records above the high watermark.
+    std::vector<std::string> reserved;      // These topics match, but cannot be mirrored.
     TopicProblems problems;
 
   private:
+    std::set<PartitionName> under_min_isr_;
+
     Result<void> compare_topics();
     Result<void> take_samples(const CompactedTopic& offsets);
-    void find_expiring_records();
+    void find_expiring_records(RemoteSearches* searches);
     Result<void> find_oldest_records(bool is_thorough);
+    void find_unreplicated_records(bool is_thorough);
     void sum_up();
+    void complete_start_offsets(Group& group) const;
 };
 
 }  // namespace ballast::mirror

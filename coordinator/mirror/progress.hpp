@@ -14,7 +14,9 @@ struct PartitionSample {
     std::int64_t start = 0;  // These four are the source's.
     std::int64_t stable = 0;
     std::int64_t end = 0;
-    std::int64_t expiring = 0;  // All records below it pass retention.ms within a minute.
+    std::int64_t expiring = 0;  // All records below it pass retention.ms before it is read again.
+    // The leader's log end is read before `end`. Consumers cannot see the records between them.
+    std::int64_t written_end = 0;
 };
 
 struct TopicSample {

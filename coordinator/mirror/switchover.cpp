@@ -3,12 +3,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <functional>
 #include <ranges>
 
 #include "common/base/plural.hpp"
 #include "coordinator/mirror/group_translation.hpp"
 #include "coordinator/mirror/left_behind.hpp"
 #include "coordinator/mirror/loss_checks.hpp"
+#include "coordinator/mirror/maker_settings.hpp"
 
 namespace ballast::mirror {
 namespace {
@@ -16,6 +18,7 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr const char* kStillWritten = "SOURCE_STILL_WRITTEN";
+constexpr const char* kNameReserved = "NAME_RESERVED";
 
 bool has_same_offsets(const Group& one, const Group& other) {
     return one.name == other.name && other.members.empty() &&
@@ -31,10 +34,10 @@ Result<std::vector<std::string>> watch_source(const MirrorSurvey& before,
     const std::vector<PartitionName> all(keys.begin(), keys.end());
     for (const auto until = source.steady() + time;; source.pause(1s)) {
         const bool is_last = source.steady() >= until;
-        TRY(const auto ends, source.offsets(all, kafka::kLatestOffset));
+        TRY(const auto ends, source.offsets(all, kLogEndOffset));
         std::vector<std::string> written;
         for (const auto& [name, partition] : before.partitions) {
-            if (ends.at(name) != partition.sample->end) {
+            if (ends.at(name) != partition.sample->written_end) {
                 written.push_back(to_string(name));
             }
         }
@@ -65,6 +68,17 @@ std::vector<std::string> find_unplaced(const MirrorSurvey& survey,
     return unplaced;
 }
 
+void find_uncopyable_topics(const MirrorSurvey& survey, TopicProblems& found) {
+    for (const auto& name : survey.reserved) {
+        if (!is_infrastructure_topic(name)) {
+            found.push_back({kNameReserved,
+                             "MirrorMaker cannot copy topics with these names; leave them out of "
+                             "--topics, or pass --accept-loss-in TOPIC",
+                             name});
+        }
+    }
+}
+
 }  // namespace
 
 Result<void> Switchover::enter(Phase phase) {
@@ -90,54 +104,6 @@ Result<void> Switchover::await_stopped_maker() {
     }
     return fail(ErrorKind::timed_out,
                 "MirrorMaker has not stopped; stop `ballast mirror run`, and repeat this command");
-}
-
-Result<void> Switchover::read_own_groups() {
-    TRY(auto groups, target_.groups());
-    own_groups_.clear();
-    for (auto& group : groups) {
-        own_groups_[group.name] = group;
-    }
-    return {};
-}
-
-// An earlier attempt's commit is not the group's own.
-bool Switchover::has_own_offsets(const std::string& group) const {
-    const auto own = own_groups_.find(group);
-    if (own == own_groups_.end()) {
-        return false;
-    }
-    auto given =
-        state_.given.contains(group) ? state_.given.at(group) : GroupPositions::mapped_type();
-    return std::ranges::any_of(own->second.partitions, [&](const GroupPartition& partition) {
-        const auto* const topic = target_.find(partition.topic);
-        if (!partition.committed || topic == nullptr || !state_.topics.contains(id_of(*topic))) {
-            return false;
-        }
-        const auto& positions = given[id_of(*topic)];
-        const auto position = positions.find(partition.partition);
-        return position == positions.end() || position->second.target != partition.committed;
-    });
-}
-
-Result<void> Switchover::check_groups(const std::vector<Group>& groups) {
-    TRY_VOID(read_own_groups());
-    std::vector<std::string> active;
-    std::vector<std::string> with_offsets;
-    for (const auto& group : groups) {
-        if (!group.members.empty()) {
-            active.push_back(group.name + " on the source");
-        }
-        if (own_groups_.contains(group.name) && !own_groups_[group.name].members.empty()) {
-            active.push_back(group.name + " on the target");
-        }
-        if (!options_.overwrites_offsets && has_own_offsets(group.name)) {
-            with_offsets.push_back(group.name);
-        }
-    }
-    add_problem(outcome_.refusals, kGroupActive, "stop the consumers of these groups", active);
-    add_problem(outcome_.refusals, kGroupHasOffsets, kOwnOffsets, with_offsets);
-    return {};
 }
 
 Result<void> Switchover::check_accepted_topics(const MirrorCluster& source) const {
@@ -190,6 +156,7 @@ Result<GroupPositions> Switchover::check_promise(MirrorSurvey& survey, const Mov
     auto found = survey.problems;
     find_shorter_retention(survey, found);
     find_missed_records(survey, moved.groups, found);
+    find_uncopyable_topics(survey, found);
     TRY(const auto waiting, find_left_behind(survey, moved, found));
     add_problem(outcome_.warnings, "OTHER_MIRROR",
                 "these groups also read the topics of another mirror, so start them only after its "
@@ -207,6 +174,7 @@ Result<GroupPositions> Switchover::check_promise(MirrorSurvey& survey, const Mov
     }
     TranslationPass pass{.scan_bytes = is_at_rest || options_.is_dry_run ? options_.scan_bytes : 0};
     TRY(auto positions, translate_groups(survey, moved.groups, pass));
+    TRY_VOID(check_share_groups(survey, moved, positions, found));
     if (is_at_rest) {
         find_expired_positions(survey, positions, found);
         TRY_VOID(find_other_values(survey, expired, positions, options_.scan_bytes,
@@ -217,13 +185,13 @@ Result<GroupPositions> Switchover::check_promise(MirrorSurvey& survey, const Mov
     judge(found);
     if (is_at_rest || options_.is_dry_run) {
         outcome_.repeats = count_repeats(survey, positions);
-        add_warnings(survey, moved, positions);
+        count_acknowledged(survey, moved);
+        add_warnings(survey, positions);
     }
     return positions;
 }
 
-void Switchover::add_warnings(const MirrorSurvey& survey, const MovedGroups& moved,
-                              const GroupPositions& positions) {
+void Switchover::add_warnings(const MirrorSurvey& survey, const GroupPositions& positions) {
     std::vector<std::string> uncertain;
     std::vector<std::string> overtaken;
     for_each_position(
@@ -254,13 +222,10 @@ void Switchover::add_warnings(const MirrorSurvey& survey, const MovedGroups& mov
                 "these groups have no offset on the source either, so their auto.offset.reset "
                 "decides where they start",
                 find_unplaced(survey, positions));
-    add_problem(warnings, "SHARE_GROUP",
-                "these share groups get no position, so each starts as its share.auto.offset.reset "
-                "says, by default at the end",
-                moved.share_groups);
-    add_problem(warnings, "NAME_RESERVED",
-                "these topics stay behind, because MirrorMaker reserves their names",
-                survey.reserved);
+    auto reserved = survey.reserved;
+    std::erase_if(reserved, std::not_fn(is_infrastructure_topic));
+    add_problem(warnings, kNameReserved,
+                "these topics stay behind, because their names mark them as internal", reserved);
     add_problem(warnings, "RETENTION_RAISED",
                 "these copies keep a higher size limit than the source's; lower it with `ballast "
                 "topic alter` once their consumers have caught up",
@@ -275,49 +240,6 @@ Result<PartitionOffsets> Switchover::read_target_offsets(std::int64_t which) {
         }
     }
     return target_.offsets(all, which);
-}
-
-// The positions are stored first, so that a repeated command recognizes them.
-Result<void> Switchover::commit_group(const std::string& name, GroupPositions::mapped_type topics,
-                                      const PartitionOffsets& starts) {
-    // Kafka treats the offset -1 as none. It replaces what a rehearsal has left.
-    PartitionOffsets wanted;
-    PartitionOffsets own;
-    for (const auto& partition : own_groups_[name].partitions) {
-        if (partition.committed && starts.contains({partition.topic, partition.partition})) {
-            own[{partition.topic, partition.partition}] = *partition.committed;
-            wanted[{partition.topic, partition.partition}] = -1;
-        }
-    }
-    for (auto& [id, partitions] : topics) {
-        const auto* const copy = copy_of(state_, target_, id);
-        for (auto& [number, position] : partitions) {
-            // Below the log start, auto.offset.reset would decide, and by default skip all.
-            if (copy != nullptr && starts.contains({copy->name, number})) {
-                position.target = std::max(position.target, starts.at({copy->name, number}));
-                wanted[{copy->name, number}] = position.target;
-            }
-        }
-    }
-    if (wanted.empty()) {
-        return {};
-    }
-    guard::OffsetChange change{.group = name};
-    const bool has_own = has_own_offsets(name);
-    for (const auto& [partition, offset] : wanted) {
-        change.offsets.push_back({partition.first, partition.second, offset});
-        if (has_own && own.contains(partition)) {
-            change.skipped_records += std::max<std::int64_t>(offset - own[partition], 0);
-        }
-    }
-    Records given;
-    put(given, "given", {{name, topics}}, {});
-    TRY_VOID(store_.write(target_, given));
-    TRY(const auto approved,
-        guard::approve(std::move(change), {.loss = options_.overwrites_offsets}));
-    TRY_VOID(target_.commit(approved));
-    outcome_.groups.push_back(name);
-    return {};
 }
 
 Result<void> Switchover::check_unchanged(MirrorSurvey& survey, const MovedGroups& moved) {
@@ -360,7 +282,7 @@ Result<void> Switchover::switch_groups(MirrorSurvey& survey, const MovedGroups& 
     TRY_VOID(await_stopped_maker());
     TRY_VOID(store_last_survey(survey));
     TRY_VOID(check_unchanged(survey, moved));
-    TRY_VOID(check_groups(moved.groups));
+    TRY_VOID(check_groups(moved));
     TRY(const auto starts, read_target_offsets(kafka::kEarliestOffset));
     TRY(const auto ends, read_target_offsets(kafka::kLatestOffset));
     TopicProblems found;
@@ -386,8 +308,11 @@ Result<void> Switchover::switch_groups(MirrorSurvey& survey, const MovedGroups& 
     if (!outcome_.refusals.empty()) {
         return {};
     }
+    Records loss;
+    put_lost_topics(loss, outcome_.lost_topics);
+    TRY_VOID(store_.write(target_, loss));
     for (const auto& [name, topics] : positions) {
-        TRY_VOID(commit_group(name, topics, starts));
+        TRY_VOID(commit_group(name, moved.share_groups.contains(name), topics, starts));
     }
     return check_unchanged(survey, moved);
 }
@@ -444,7 +369,7 @@ Result<SwitchOutcome> Switchover::cut_over(MirrorCluster& source) {
     TRY_VOID(first.measure(offsets, false));
     TRY_VOID(check_accepted_topics(source));
     TRY(auto moved, first.read_groups());
-    TRY_VOID(check_groups(moved.groups));
+    TRY_VOID(check_groups(moved));
     const bool is_refused = !std::exchange(outcome_.refusals, {}).empty();
     TRY(auto written,
         watch_source(first, is_refused ? std::min(options_.quiet, 3000ms) : options_.quiet));
@@ -457,13 +382,13 @@ Result<SwitchOutcome> Switchover::cut_over(MirrorCluster& source) {
     }
     add_problem(outcome_.refusals, kStillWritten, "stop the producers of", written);
     TRY(moved, survey.read_groups());
-    TRY_VOID(check_groups(moved.groups));
+    TRY_VOID(check_groups(moved));
     if (is_refused && outcome_.refusals.empty()) {
         outcome_.refusals.push_back({kGroupActive, "a group has only just stopped; try again"});
     }
     TRY(const auto positions, check_promise(survey, moved));
     if (options_.is_dry_run) {
-        std::ranges::transform(moved.groups, std::back_inserter(outcome_.groups), &Group::name);
+        std::ranges::copy(std::views::keys(positions), std::back_inserter(outcome_.groups));
         return outcome_;
     }
     TRY_VOID(load_unswitched());

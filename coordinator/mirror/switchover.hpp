@@ -26,6 +26,7 @@ struct SwitchOutcome {
     std::vector<std::string> groups = {};              // These have got their positions.
     std::map<std::string, std::int64_t> repeats = {};  // It is as in count_repeats().
     std::set<std::string> lost_topics = {};            // Their loss was accepted.
+    std::vector<std::string> skipped_groups = {};      // A failover has given them no position.
 };
 
 class Switchover {
@@ -38,6 +39,9 @@ class Switchover {
     // Both can be repeated after an error. A cutover that fails lets the mirror copy again.
     Result<SwitchOutcome> cut_over(MirrorCluster& source);
     Result<SwitchOutcome> fail_over();
+    // After a cutover, it refuses if the source has records that were not copied. It changes
+    // nothing.
+    Result<SwitchOutcome> check_late_writes(MirrorCluster& source);
     // Gives the copies the settings that clients need. Both switches end with it.
     Result<void> restore_settings();
 
@@ -46,6 +50,10 @@ class Switchover {
     static constexpr const char* kOwnOffsets =
         "these groups have their own offsets on the target, which only --overwrite-offsets "
         "replaces";
+    static constexpr const char* kGroupTypeDiffers = "GROUP_TYPE_DIFFERS";
+    static constexpr const char* kOtherType =
+        "these groups are share groups on only one of the clusters; remove them from the target "
+        "with `ballast group delete`";
     static constexpr const char* kUncertain =
         "these groups get an earlier position, so they may repeat records";
 
@@ -61,20 +69,23 @@ class Switchover {
     Result<void> await_stopped_maker();
     Result<void> read_own_groups();
     bool has_own_offsets(const std::string& group) const;
-    Result<void> check_groups(const std::vector<Group>& groups);
+    bool has_other_type(const std::string& group, bool is_share_group) const;
+    Result<void> check_groups(const MovedGroups& moved);
+    Result<void> check_share_groups(const MirrorSurvey& survey, const MovedGroups& moved,
+                                    GroupPositions& positions, TopicProblems& found);
+    void count_acknowledged(const MirrorSurvey& survey, const MovedGroups& moved);
     Result<void> check_accepted_topics(const MirrorCluster& source) const;
     bool accepts_loss_in(const std::string& topic) const;
     void judge(const TopicProblems& found);
     Result<GroupPositions> check_promise(MirrorSurvey& survey, const MovedGroups& moved);
-    void add_warnings(const MirrorSurvey& survey, const MovedGroups& moved,
-                      const GroupPositions& positions);
+    void add_warnings(const MirrorSurvey& survey, const GroupPositions& positions);
     Result<void> check_unchanged(MirrorSurvey& survey, const MovedGroups& moved);
     Result<void> store_last_survey(MirrorSurvey& survey);
     Result<void> switch_groups(MirrorSurvey& survey, const MovedGroups& moved,
                                const GroupPositions& positions);
     Result<PartitionOffsets> read_target_offsets(std::int64_t which);
-    Result<void> commit_group(const std::string& name, GroupPositions::mapped_type topics,
-                              const PartitionOffsets& starts);
+    Result<void> commit_group(const std::string& name, bool is_share_group,
+                              GroupPositions::mapped_type topics, const PartitionOffsets& starts);
     Result<void> finish(Phase phase);
 };
 

@@ -19,6 +19,6 @@ Result<std::shared_ptr<coordinator::DirectCluster>> open_java_client(
 // Returns the brokers that the user has named, separated by commas.
 std::string bootstrap_text(const coordinator::DirectCluster& cluster);
 
-int run_mirror(const Reader& read, const ClusterChoice& choice, Terminal& terminal);
+CommandSpec mirror_run_row(const ArgumentSpec& name, const OptionSpec& source);
 
 }  // namespace ballast::cli

@@ -9,6 +9,7 @@
 #include "common/base/units.hpp"
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/mirror/mirror_clients.hpp"
+#include "coordinator/cli/mirror/mirror_rights.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/mirror/broker_link.hpp"
@@ -73,11 +74,11 @@ class MirrorCommand {
         }
         print_space(plan);
         print_groups(text_array(plan.groups));
-        if (read_.flag("dry-run")) {
-            return kExitDone;
-        }
         // MirrorMaker needs its rights as soon as the state names a topic.
         TRY_VOID(grant_rights(plan));
+        if (read_.flag("dry-run")) {
+            return report_uncopyable(plan);
+        }
         TRY_VOID(create_mirror(plan, store, target, client));
         record_event("create", {});
         terminal_.write(
@@ -87,7 +88,7 @@ class MirrorCommand {
                 "next: start `ballast mirror run {}` with the client files of both clusters\n",
                 name_)));
         }
-        return kExitDone;
+        return report_uncopyable(plan);
     }
 
     Result<int> status() {
@@ -122,12 +123,19 @@ class MirrorCommand {
         if (state.phase == Phase::cut_over) {
             TRY_VOID(target.read_topics({.all = true, .names = {}}));
             TRY_VOID(options.is_dry_run ? Result<void>() : switchover.restore_settings());
-            terminal_.write("the cutover is already complete\n");
-            return kExitDone;
+            terminal_.write(
+                "the cutover is already complete; checking the source for late writes\n");
         }
         TRY(const auto direct, open_mirror_source(read_, state.definition));
         TRY(const auto source,
             connect_cluster(direct, MirrorCluster::Side::source, kSwitchPatience));
+        if (state.phase == Phase::cut_over) {
+            TRY(const auto checked, switchover.check_late_writes(*source));
+            const bool is_refused = print_refusals(outcome_json(checked, name_),
+                                                   "no: the source must not be retired yet\n");
+            terminal_.write(is_refused ? "" : "yes: the source can be retired\n");
+            return is_refused ? kExitRefused : kExitDone;
+        }
         terminal_.write(fmt::format("checking that the source is not written for {}\n",
                                     format_duration(options.quiet)));
         const auto outcome = switchover.cut_over(*source);
@@ -270,34 +278,34 @@ class MirrorCommand {
                     "NOT_CONFIRMED");
     }
 
+    int report_uncopyable(const CreationPlan& plan) {
+        terminal_.result()["not_copied"] = text_array(plan.uncopyable);
+        if (plan.uncopyable.empty()) {
+            return kExitDone;
+        }
+        print_problem(terminal_,
+                      "MirrorMaker cannot copy topics with these names; leave them out "
+                      "of --topics, and copy them in another way: " +
+                          join(plan.uncopyable, ", "));
+        return kExitNo;
+    }
+
     Result<void> grant_rights(const CreationPlan& plan) {
-        const auto& user = plan.definition.user;
-        if (user.empty()) {
+        TRY(const auto rights, plan_mirror_rights(choice_, plan));
+        std::vector<Problem> lockouts;
+        add_problem(lockouts, "", "the ACLs of --user lock other clients out", rights.lockouts);
+        if (!lockouts.empty() && read_.flag("dry-run")) {
+            warn(printable(lockouts.front().message) + "; this needs --yes");
+        }
+        if (rights.request.isNull() || read_.flag("dry-run")) {
             return {};
         }
-        Json::Value body;
-        const auto allow = [&](const char* operation, const char* resource, const std::string& name,
-                               const char* pattern = "LITERAL") {
-            auto& acl = body["acls"].append(Json::Value());
-            acl["principal"] = user;
-            acl["permission"] = "ALLOW";
-            acl["operation"] = operation;
-            acl["resource"] = resource;
-            acl["name"] = name;
-            acl["pattern"] = pattern;
-        };
-        const auto own = state_topic(name_);
-        allow("READ", "GROUP", own);
-        allow("CREATE", "TOPIC", own + ".", "PREFIXED");
-        for (const auto* const operation : {"READ", "WRITE", "DESCRIBE_CONFIGS"}) {
-            allow(operation, "TOPIC", own);
-            allow(operation, "TOPIC", own + ".", "PREFIXED");
-            for (const auto& topic : plan.topics) {
-                allow(operation, "TOPIC", topic.name);
-            }
+        if (!lockouts.empty()) {
+            TRY_VOID(ask_consent("For this mirror, " + printable(lockouts.front().message) + ".",
+                                 "yes"));
         }
         TRY(const auto answer,
-            call_admin(choice_, {.method = "POST", .path = "/v1/acls", .body = std::move(body)}));
+            call_admin(choice_, {.method = "POST", .path = "/v1/acls", .body = rights.request}));
         for (const auto& warning : answer["warnings"]) {
             warn(warning.asString());
         }
@@ -314,17 +322,31 @@ class MirrorCommand {
         }
     }
 
-    int finish(const Json::Value& outcome) {
+    // Returns whether there is any.
+    bool print_refusals(const Json::Value& outcome, std::string_view verdict) {
         for (const auto& warning : outcome["warnings"]) {
             warn(warning.asString());
         }
         terminal_.result()["refusals"] = outcome["refusals"];
-        if (!outcome["refusals"].empty()) {
-            terminal_.write("no: the clients must stay on the source\n");
-            print_problems(outcome["refusals"]);
+        terminal_.write(outcome["refusals"].empty() ? "" : verdict);
+        print_problems(outcome["refusals"]);
+        return !outcome["refusals"].empty();
+    }
+
+    int finish(const Json::Value& outcome) {
+        if (print_refusals(outcome, "no: the clients must stay on the source\n")) {
             return kExitRefused;
         }
         print_groups(outcome["groups"]);
+        if (const auto& skipped = outcome["skipped_groups"]; !skipped.empty()) {
+            terminal_.result()["skipped_groups"] = skipped;
+            print_problem(terminal_,
+                          fmt::format("the mirror has ended, but {} got no position; remove the "
+                                      "causes above and repeat the command, or leave them as they "
+                                      "are. The other clients can start on this cluster",
+                                      counted(skipped.size(), "group")));
+            return kExitNo;
+        }
         terminal_.write(read_.flag("dry-run")
                             ? "yes: the cutover is possible now\n"
                             : "their positions are committed, and later writes to the source are "
@@ -385,35 +407,14 @@ std::vector<CommandSpec> mirror_rows() {
                       .help = "Create the topics even if their estimated size does not fit"},
                      dry_run(),
                      result_output()},
+         .confirms = "Do not ask, even if the ACLs of --user lock other clients out",
          .examples = {{"ballast mirror create old --from old:9092 --topics 'orders.*'", ""}},
-         .exit_codes = {{0, "the mirror has its topics"}, unreachable, refused}},
-        {.path = "mirror run",
-         .run = run_mirror,
-         .summary = "Copy a mirror's records until it is interrupted",
-         .text = "Runs MirrorMaker 2, measures the lag every ten seconds, and keeps the groups' "
-                 "positions for a failover. It needs no local state, and waits for a cluster that "
-                 "is down. After a switch, it only reports late writes to the source.\n"
-                 "The client files may have tuning keys, such as fetch.max.bytes and linger.ms. "
-                 "KAFKA_HEAP_OPTS, KAFKA_OPTS and KAFKA_LOG4J_OPTS are honored.",
-         .arguments = {name},
-         .options = {source,
-                     {.name = "target-config",
-                      .value = value(ValueKind::file, "FILE"),
-                      .help = "Client properties for this cluster, as `client-config` prints them"},
-                     text_option("to", "HOST:PORT",
-                                 "Brokers of this cluster (default: bootstrap.servers in that "
-                                 "file, or else those of the chosen cluster)"),
-                     {.name = "tasks",
-                      .value = integer("COUNT", 1, 256),
-                      .help = "MirrorMaker's tasks (default: one for each core, up to 8)"},
-                     {.name = "kafka-home",
-                      .value = value(ValueKind::folder, "DIR"),
-                      .help = "Use the MirrorMaker of this unpacked Kafka 4"}},
-         .examples = {{"ballast mirror run old --command-config old.conf --target-config new.conf",
-                       ""}},
-         .exit_codes = {{0, "it was interrupted"},
-                        {1, "MirrorMaker is not installed, or keeps exiting"}},
-         .ignores_context = true},
+         .exit_codes = {{0, "the mirror has its topics"},
+                        {1,
+                         "it has the others, but a topic has a name that MirrorMaker cannot copy"},
+                        unreachable,
+                        refused}},
+        mirror_run_row(name, source),
         {.path = "mirror status",
          .run = run_on_target<&MirrorCommand::status>,
          .summary = "Show the lag and the problems of mirrors",
@@ -433,7 +434,9 @@ std::vector<CommandSpec> mirror_rows() {
                  "reason, until every moved group can read all its unread records on this cluster, "
                  "and compacted topics have the source's last value for every key. It then stops "
                  "MirrorMaker and commits each group's position. A position that is uncertain may "
-                 "repeat records, but never skips one. It can be repeated.",
+                 "repeat records, but never skips one.\n"
+                 "Repeat it before you retire the source: it then refuses if the source has "
+                 "records that were not copied.",
          .arguments = {name},
          .options = {source,
                      {.name = "accept-loss",
@@ -469,7 +472,10 @@ std::vector<CommandSpec> mirror_rows() {
                      result_output()},
          .confirms = "Do not ask, even though records may be lost",
          .examples = {{"ballast mirror failover old", ""}},
-         .exit_codes = {{0, "the clients can start on this cluster"}, unreachable, refused}},
+         .exit_codes = {{0, "the clients can start on this cluster"},
+                        {1, "the mirror has ended, but a group has got no position"},
+                        unreachable,
+                        refused}},
         {.path = "mirror delete",
          .run = run_on_target<&MirrorCommand::remove>,
          .summary = "Delete a mirror, and keep the copied topics",

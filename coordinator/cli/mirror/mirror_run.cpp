@@ -18,6 +18,7 @@
 #include "coordinator/mirror/broker_link.hpp"
 #include "coordinator/mirror/maker_settings.hpp"
 #include "coordinator/mirror/mirror_monitor.hpp"
+#include "coordinator/mirror/topic_sizes.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -105,6 +106,8 @@ class MirrorRunner {
     std::set<std::string> started_names_;
     SteadyTime started_;
     MirrorMonitor monitor_{store_};
+    RemoteSearches searches_;
+    DiskWatch disks_;
     int restarts_ = 0;
     std::string failure_;
     std::string group_failure_;
@@ -144,6 +147,7 @@ class MirrorRunner {
             stop_maker("the mirror no longer exists");
             loaded.error().message += "; with ACLs, its --user lets this login see it";
         }
+        watch_disks(loaded ? *loaded : state_);
         TRY(state_, std::move(loaded));
         if (state_.phase != Phase::copying) {
             stop_maker(fmt::format("the mirror is in the phase {}", to_string(state_.phase)));
@@ -159,6 +163,7 @@ class MirrorRunner {
         if (!measured && measured.error().code == "WRONG_CLUSTER") {
             stop_maker("another cluster answers at the source's address");
         }
+        disks_.report(reading.problems);
         reading.written = to_millis(clock_.wall());
         reading.is_running = true;
         reading.failure = measured ? "" : measured.error().message;
@@ -169,6 +174,18 @@ class MirrorRunner {
         }
         log_change(reported_, join(lines, "\n"));
         return measured;
+    }
+
+    // MirrorMaker goes on copying while a measurement fails, so this does not depend on one.
+    void watch_disks(const MirrorState& state) {
+        if (state.phase != Phase::copying || read_.flag("ignore-free-space")) {
+            disks_ = {};
+        } else if (const auto disks = read_target_disks(*target_, state)) {
+            disks_.update(*disks);
+        }
+        if (disks_.pauses()) {
+            stop_maker("a disk of the target would fill up");
+        }
     }
 
     Result<void> measure() {
@@ -186,7 +203,7 @@ class MirrorRunner {
             TRY_VOID(forget_earlier_positions());
         }
         MirrorSurvey survey(*source, *target_, state_);
-        const auto surveyed = survey.measure(offsets_, false);
+        const auto surveyed = survey.measure(offsets_, false, &searches_);
         if (std::ranges::any_of(survey.dropped,
                                 [&](const auto& id) { return copied_.contains(id); })) {
             stop_maker("the topics have changed");
@@ -194,17 +211,18 @@ class MirrorRunner {
         TRY_VOID(surveyed);
         auto& reading = state_.reading;
         if (state_.phase != Phase::copying) {
-            if (has_switched(state_.phase) && !survey.behind.empty()) {
+            const auto& late = survey.behind.empty() ? survey.unreplicated : survey.behind;
+            if (has_switched(state_.phase) && !late.empty()) {
                 reading.problems.clear();
                 add_problem(reading.problems, kLateWrites,
                             fmt::format("up to {} on the source will never be copied from",
                                         counted(survey.records, "record")),
-                            survey.behind);
+                            late);
             }
             return {};
         }
         TRY_VOID(monitor_.record(survey));
-        TRY_VOID(supervise(*source, survey));
+        TRY_VOID(disks_.pauses() ? Result<void>() : supervise(*source, survey));
         monitor_.review(survey);
         log_change(group_failure_, monitor_.failure());
         return {};
@@ -311,11 +329,48 @@ Result<void> supervise_mirror(const Reader& read, const ClusterChoice& choice, T
     return MirrorRunner(read, terminal, std::move(target), std::move(java)).run();
 }
 
-}  // namespace
-
 int run_mirror(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto done = supervise_mirror(read, choice, terminal);
     return done ? kExitDone : report_error(terminal, done.error());
+}
+
+}  // namespace
+
+CommandSpec mirror_run_row(const ArgumentSpec& name, const OptionSpec& source) {
+    return {
+        .path = "mirror run",
+        .run = run_mirror,
+        .summary = "Copy a mirror's records until it is interrupted",
+        .text =
+            "Runs MirrorMaker 2, measures the lag every ten seconds, and keeps the groups' "
+            "positions for a failover. It needs no local state, and waits for a cluster that "
+            "is down. It pauses while a disk with copies has less than 10 % free. After a switch, "
+            "it only reports late writes to the source.\n"
+            "The client files may have tuning keys, such as fetch.max.bytes and linger.ms. "
+            "KAFKA_HEAP_OPTS, KAFKA_OPTS and KAFKA_LOG4J_OPTS are honored.",
+        .arguments = {name},
+        .options = {source,
+                    {.name = "target-config",
+                     .value = value(ValueKind::file, "FILE"),
+                     .help = "Client properties for this cluster, as `client-config` prints them"},
+                    {.name = "to",
+                     .value = value(ValueKind::text, "HOST:PORT"),
+                     .help = "Brokers of this cluster (default: bootstrap.servers in that "
+                             "file, or else those of the chosen cluster)"},
+                    {.name = "tasks",
+                     .value = integer("COUNT", 1, 256),
+                     .help = "MirrorMaker's tasks (default: one for each core, up to 8)"},
+                    {.name = "kafka-home",
+                     .value = value(ValueKind::folder, "DIR"),
+                     .help = "Use the MirrorMaker of this unpacked Kafka 4"},
+                    {.name = "ignore-free-space",
+                     .value = flag(),
+                     .help = "Keep copying even if that fills the disks of this cluster"}},
+        .examples = {{"ballast mirror run old --command-config old.conf --target-config new.conf",
+                      ""}},
+        .exit_codes = {{0, "it was interrupted"},
+                       {1, "MirrorMaker is not installed, or keeps exiting"}},
+        .ignores_context = true};
 }
 
 }  // namespace ballast::cli

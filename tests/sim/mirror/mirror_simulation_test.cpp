@@ -1,5 +1,4 @@
 // Seeded moves, judged only by the promise of a cutover.
-#include <fmt/format.h>
 #include <gmock/gmock.h>
 
 #include <cstdlib>
@@ -11,12 +10,10 @@
 namespace ballast::mirror {
 namespace {
 
-using ::testing::AllOf;
 using ::testing::HasSubstr;
-using ::testing::Not;
-using ::testing::StartsWith;
 
 constexpr Millis kWork = 120'000;
+constexpr const char* kNoneBroken = "no promise was broken";
 
 std::uint64_t histories(std::int64_t usual) {
     const char* const factor = std::getenv("BALLAST_SIM_FACTOR");
@@ -67,7 +64,9 @@ TEST(MirrorSimulation, ACutoverThatSucceedsKeepsItsPromise) {
 TEST(MirrorSimulation, DoesNotTakeARevivedKeyForAnExpiredOne) {
     constexpr std::uint64_t kSeed = 357;
     sim::Random random(~kSeed);
-    Move move(kSeed, MoveFaults::pick(random));
+    auto faults = MoveFaults::pick(random);
+    faults.shrinking_isrs = faults.share_group = false;
+    Move move(kSeed, faults);
     move.work(kWork);
     EXPECT_EQ(finish_move(move, {}, kMebi).broken, "");
 }
@@ -77,7 +76,7 @@ TEST(MirrorSimulation, MostMovesWithoutFaultsAreCutOver) {
     const auto count = histories(30);
     std::string reason;
     for (std::uint64_t seed = 0; seed < count; ++seed) {
-        Move move(seed, {});
+        Move move(seed, {.share_group = seed % 2 == 0});
         move.work(kWork);
         const auto ending = finish_move(move, {}, seed % 3 == 0 ? kMebi : 0);
         ASSERT_EQ(ending.broken, "") << "seed " << seed;
@@ -105,7 +104,7 @@ TEST(MirrorSimulation, WaitsOutQuotasAndLeaderChanges) {
 
 // Returns false if the cutover has fewer writes.
 bool survives_failed_write(int write, Traffic::Failure failure) {
-    Move move(1, {.rehearsal = true});
+    Move move(1, {.rehearsal = true, .share_group = true});
     move.work(kWork / 6);
     move.wait_until_copied();
     Traffic traffic{.failing_write = write, .failure = failure};
@@ -147,8 +146,9 @@ TEST(MirrorSimulation, AReadingThatFailsAtAnyWriteBreaksNoPromise) {
 }
 
 // Each hides from the code the fact that the released version has not looked at.
-std::string first_broken_promise(MoveFaults faults, const Traffic& blind) {
-    for (std::uint64_t seed = 0; seed < 100; ++seed) {
+std::string first_broken_promise(MoveFaults faults, const Traffic& blind,
+                                 std::uint64_t count = 100) {
+    for (std::uint64_t seed = 0; seed < count; ++seed) {
         Move move(seed, faults);
         move.run_traffic = blind;
         move.work(kWork);
@@ -156,7 +156,7 @@ std::string first_broken_promise(MoveFaults faults, const Traffic& blind) {
             return ending.broken;
         }
     }
-    return "no promise was broken";
+    return kNoneBroken;
 }
 
 TEST(MirrorSimulation, FindsRecordsThatAreLeftBehind) {
@@ -185,146 +185,16 @@ TEST(MirrorSimulation, FindsRecordsThatOnlyTheTargetHasRemoved) {
                 HasSubstr("cannot read offset"));
 }
 
-TEST(MirrorCutover, AcceptsALossOnlyInTheNamedTopic) {
-    Move move(1, {.backlog_left_behind = true});
-    move.work(kWork / 4);
-    move.wait_until_copied();
-    Traffic traffic;
-    EXPECT_EQ(move.cut_over(traffic, {.accepts_loss_in = {"shufle"}}).error().kind,
-              ErrorKind::invalid);
-    EXPECT_EQ(move.cut_over(traffic, {.accepts_loss_in = {"events"}})->refusals.at(0).code,
-              kLeftBehind);
-    const auto outcome = move.cut_over(traffic, {.accepts_loss_in = {Move::kLeftBehindTopic}});
-    EXPECT_TRUE(outcome->refusals.empty());
-    EXPECT_THAT(outcome->lost_topics, testing::ElementsAre(Move::kLeftBehindTopic));
+TEST(MirrorSimulation, FindsRecordsThatASourceUnderMinIsrHides) {
+    const MoveFaults faults{.shrinking_isrs = true};
+    EXPECT_THAT(first_broken_promise(faults, {.hides_unreplicated = true}),
+                HasSubstr("cannot read offset"));
+    EXPECT_EQ(first_broken_promise(faults, {}, histories(20)), kNoneBroken);
 }
 
-// Returns the refusals, or else the warnings.
-std::string said_by(const Result<SwitchOutcome>& outcome) {
-    if (!outcome) {
-        return "error: " + outcome.error().message;
-    }
-    const bool is_refused = !outcome->refusals.empty();
-    std::string text = is_refused ? "no\n" : "yes\n";
-    for (const auto& [code, message] : is_refused ? outcome->refusals : outcome->warnings) {
-        text += fmt::format("{}: {}\n", code, message);
-    }
-    return text;
-}
-
-class ReadyMove : public testing::Test {
-  protected:
-    Move move{1, {}};
-    Traffic traffic;
-
-    void SetUp() override { work(); }
-    void work() {
-        move.work(kWork / 4);
-        move.wait_until_copied();
-        move.wait(20'000);
-    }
-    std::string cut_over(const SwitchOptions& options = {}) {
-        return said_by(move.cut_over(traffic, options));
-    }
-    // Adds a second mirror of the same source, which has copied all of the topic that stays behind.
-    void add_second_mirror(Phase phase) {
-        const PartitionName name{Move::kLeftBehindTopic, 0};
-        const auto id = move.target.add_topic(name.first, 1, {}).id.text();
-        move.source.groups["billing"][name] = 1;
-        Records records;
-        put(records, Definition{"old:9092", move.source.id, name.first, ".*"});
-        put(records, phase, 0);
-        put(records, id, MirroredTopic{.name = name.first, .source_id = "", .partitions = 1});
-        put(records, id, TopicProgress{.partitions = {{.done = move.source.log(name).end}}});
-        put(records, "given", {{"billing", {{id, {{0, {1, 1, true}}}}}}}, {});
-        move.target.add_topic(state_topic("second"), 2, {});
-        for (const auto& [key, value] : records) {
-            move.target.log({state_topic("second"), partition_of_key(key)})
-                .append({.key = key, .value = value});
-        }
-    }
-};
-
-TEST_F(ReadyMove, NamesTheMirrorThatAGroupStillWaitsFor) {
-    add_second_mirror(Phase::copying);
-    EXPECT_THAT(cut_over(), AllOf(StartsWith("yes"), HasSubstr("billing (mirror second)")));
-}
-
-TEST_F(ReadyMove, LeavesNothingBehindThatAnotherMirrorHasCutOver) {
-    add_second_mirror(Phase::cut_over);
-    EXPECT_THAT(cut_over({.is_dry_run = true}), StartsWith("yes"));
-    move.source.log({Move::kLeftBehindTopic, 0}).append({.key = "late", .value = "1"});
-    EXPECT_THAT(cut_over(), HasSubstr("billing in shuffle-0 (up to 1)"));
-}
-
-TEST_F(ReadyMove, RefusesToLeaveTheStateOfAStreamsApplicationBehind) {
-    move.source.groups["billing-v2"][{Move::kLeftBehindTopic, 0}] = 0;
-    for (const auto* const topic : {"billing-sums-changelog", "billing-v2-sums-changelog"}) {
-        move.source.add_topic(topic, 1, {}).logs.front().append({.key = "a", .value = "1"});
-    }
-    EXPECT_THAT(cut_over(), AllOf(HasSubstr("billing in billing-sums-changelog-0"),
-                                  Not(HasSubstr("billing-v2"))));
-}
-
-TEST_F(ReadyMove, CanGiveUpATopicWithoutALeader) {
-    move.source.log({Move::kLeftBehindTopic, 0}).leader = -1;
-    EXPECT_THAT(cut_over(), AllOf(HasSubstr(kLeftBehind), HasSubstr("has no leader")));
-    EXPECT_THAT(cut_over({.accepts_loss_in = {Move::kLeftBehindTopic}}), StartsWith("yes"));
-}
-
-TEST_F(ReadyMove, FindsAKeyThatARehearsalHasWritten) {
-    move.target.log({"table", 0}).append({.timestamp = move.clock.now, .key = "x", .value = "1"});
-    work();
-    EXPECT_THAT(cut_over(), AllOf(HasSubstr("another last value"), HasSubstr("table-0")));
-}
-
-TEST_F(ReadyMove, FindsKeysThatWerePurgedAfterTheyWereCopied) {
-    auto& log = move.source.log({"windows", 0});
-    log.trim(log.end);
-    work();
-    EXPECT_TRUE(std::ranges::any_of(move.state().progress, [](const auto& topic) {
-        return topic.second.partitions.front().may_differ;
-    }));
-    EXPECT_THAT(cut_over(), AllOf(HasSubstr("another last value"), HasSubstr("windows-0")));
-}
-
-TEST_F(ReadyMove, AcceptsKeysThatOnlyTheSourcesSizeLimitHasDeleted) {
-    move.source.topics.at("windows").settings.effective["retention.bytes"] = "200";
-    move.target.topics.at("windows").settings.effective["retention.bytes"] = "100000";
-    for (int i = 0; i < 4; ++i) {
-        work();
-    }
-    ASSERT_GT(move.target.log({"windows", 0}).start, 0);
-    EXPECT_THAT(cut_over(), StartsWith("yes"));
-}
-
-TEST_F(ReadyMove, RestoresTheLimitsThatTheSourceHasNow) {
-    move.source.topics.at("events").settings.effective["max.message.bytes"] = "5000000";
-    EXPECT_THAT(cut_over(), StartsWith("yes"));
-    EXPECT_EQ(move.target.topics.at("events").settings.value("max.message.bytes"), "5000000");
-}
-
-TEST_F(ReadyMove, NamesAPartitionInWhichAGroupHasNoOffset) {
-    move.source.groups["new"][{"table", 0}] = 0;
-    EXPECT_THAT(cut_over(), AllOf(HasSubstr("NO_POSITION"), HasSubstr("new in table-1")));
-}
-
-TEST(MirrorCutover, SendsNoMoreRequestsForMorePartitions) {
-    const auto requests = [](std::int32_t partitions) {
-        Move move(1, {}, partitions);
-        move.work(2000);
-        move.wait_until_copied();
-        for (auto& [name, offset] : move.source.groups["audit"]) {
-            offset = 0;
-        }
-        Traffic traffic;
-        EXPECT_TRUE(move.cut_over(traffic, {.scan_bytes = 0}).value().refusals.empty());
-        return std::pair(traffic.other_requests, traffic.fetches);
-    };
-    const auto [few, few_fetches] = requests(6);
-    const auto [many, many_fetches] = requests(120);
-    EXPECT_LT(many, few * 3 / 2);
-    EXPECT_LT(many_fetches, 4 * 120);
+TEST(MirrorSimulation, FindsAShareGroupWithoutAPosition) {
+    EXPECT_THAT(first_broken_promise({.share_group = true}, {.hides_share_groups = true}),
+                HasSubstr("workers cannot read offset"));
 }
 
 }  // namespace

@@ -7,6 +7,9 @@ namespace {
 
 constexpr std::int16_t kOffsetOutOfRange = 1;
 constexpr std::int16_t kNotLeader = 6;
+constexpr std::int16_t kReplicaNotAvailable = 9;
+constexpr std::int16_t kUnsupportedVersion = 35;
+constexpr std::int16_t kGroupNotFound = 69;
 
 class ModelLink final : public ClusterLink {
   public:
@@ -30,7 +33,9 @@ class ModelLink final : public ClusterLink {
                 for (const auto& log : topic.logs) {
                     told.partitions.push_back(
                         {.index = static_cast<std::int32_t>(told.partitions.size()),
-                         .leader = log.leader});
+                         .leader = log.leader,
+                         .replicas = {0, 1, 2},
+                         .isr = std::vector<std::int32_t>(static_cast<std::size_t>(log.in_sync))});
                 }
             }
         }
@@ -66,16 +71,22 @@ class ModelLink final : public ClusterLink {
 
     Result<std::vector<kafka::ListedOffset>> list_offsets(std::int32_t broker,
                                                           const PartitionOffsets& which,
-                                                          bool /*read_committed*/) override {
+                                                          Visibility visibility) override {
         TRY_VOID(send(traffic_.other_requests));
+        traffic_.remote_searches += count_remote_reads(which);
+        const bool shows_all = visibility == Visibility::written && !traffic_.hides_unreplicated;
         std::vector<kafka::ListedOffset> all;
         for (const auto& [name, time] : which) {
             const auto& log = cluster_.log(name);
             const auto found = std::ranges::find_if(
                 log.records, [at = time](const auto& record) { return record.timestamp >= at; });
             all.push_back({name.first, name.second,
-                           log.leader == broker ? std::int16_t{0} : kNotLeader,
-                           time == kafka::kLatestOffset     ? log.end
+                           log.leader != broker ? kNotLeader
+                           : time >= 0 && traffic_.failing_searches.contains(name)
+                               ? kReplicaNotAvailable
+                               : std::int16_t{0},
+                           time == kafka::kLatestOffset
+                               ? log.end + (shows_all ? std::ssize(log.unreplicated) : 0)
                            : time == kafka::kEarliestOffset ? log.start
                            : found == log.records.end()     ? -1
                                                             : found->offset});
@@ -94,6 +105,7 @@ class ModelLink final : public ClusterLink {
             ++traffic_.throttled;
             return FetchedPages{.throttle_time = std::chrono::milliseconds(free_at_ - clock_.now)};
         }
+        count_remote_reads(from);
         FetchedPages all;
         free_at_ = clock_.now;
         for (const auto& [name, offset] : from) {
@@ -106,13 +118,19 @@ class ModelLink final : public ClusterLink {
         TRY_VOID(send(traffic_.other_requests));
         std::vector<Group> all;
         for (const auto& [name, offsets] : cluster_.groups) {
+            const bool is_shared = cluster_.share_groups.contains(name);
+            if (is_shared && traffic_.hides_share_groups) {
+                continue;
+            }
             auto& group = all.emplace_back(Group{.name = name});
+            group.type = is_shared ? kafka::GroupType::share : kafka::GroupType::classic;
             group.members.resize(cluster_.active_groups.count(name));
             for (const auto& [partition, offset] : offsets) {
-                if (offset >= 0 && partition.first != traffic_.hidden_offsets) {
-                    group.partitions.push_back({.topic = partition.first,
-                                                .partition = partition.second,
-                                                .committed = offset});
+                if ((offset >= 0 || is_shared) && partition.first != traffic_.hidden_offsets) {
+                    group.partitions.push_back(
+                        {.topic = partition.first,
+                         .partition = partition.second,
+                         .committed = offset >= 0 ? std::optional(offset) : std::nullopt});
                 }
             }
         }
@@ -122,6 +140,11 @@ class ModelLink final : public ClusterLink {
     Result<bool> has_members(const std::string& group) override {
         TRY_VOID(send(traffic_.other_requests));
         return cluster_.active_groups.contains(group);
+    }
+
+    Result<bool> supports_share_groups(std::int32_t /*broker*/) override {
+        TRY_VOID(send(traffic_.other_requests));
+        return cluster_.supports_share_groups;
     }
 
     Result<void> produce(std::int32_t broker, const PartitionName& partition,
@@ -139,6 +162,17 @@ class ModelLink final : public ClusterLink {
 
     Result<void> commit(const guard::Approved<guard::OffsetChange>& offsets) override {
         return write([&] {
+            const auto& group = offsets->group;
+            if (offsets->is_share_group && !cluster_.supports_share_groups) {
+                return kafka::check_error(kUnsupportedVersion, {});
+            }
+            if (cluster_.groups.contains(group) &&
+                cluster_.share_groups.contains(group) != offsets->is_share_group) {
+                return kafka::check_error(kGroupNotFound, {});
+            }
+            if (offsets->is_share_group) {
+                cluster_.share_groups.insert(group);
+            }
             for (const auto& offset : offsets->offsets) {
                 cluster_.groups[offsets->group][{offset.topic, offset.partition}] = offset.offset;
             }
@@ -174,6 +208,15 @@ class ModelLink final : public ClusterLink {
         ++counter;
         clock_.advance(kRoundTrip);
         return {};
+    }
+
+    int count_remote_reads(const PartitionOffsets& partitions) {
+        const auto count = static_cast<int>(std::ranges::count_if(partitions, [&](const auto& one) {
+            return one.second >= 0 &&
+                   cluster_.topics.at(one.first.first).settings.value(kTieredKey) == "true";
+        }));
+        traffic_.most_remote_reads = std::max(traffic_.most_remote_reads, count);
+        return count;
     }
 
     Result<void> write(const std::function<Result<void>()>& apply) {

@@ -1,5 +1,5 @@
-// A Kafka cluster as a mirror sees it: logs with retention and compaction, groups, a quota, and
-// leaders that move.
+// A Kafka cluster as a mirror sees it: logs with retention and compaction, consumer and share
+// groups, a quota, leaders that move, ISRs that shrink, and remote readers.
 #pragma once
 
 #include <algorithm>
@@ -26,6 +26,9 @@ struct ModelLog {
     std::int64_t start = 0;
     std::int64_t end = 0;
     std::int32_t leader = 0;
+    std::int32_t in_sync = 3;  // Each partition has three replicas.
+    // Under min ISR, the leader acknowledges these, but its high watermark stays at `end`.
+    std::vector<ModelRecord> unreplicated = {};
 
     void append(ModelRecord record);
     void trim(std::int64_t before);
@@ -49,6 +52,8 @@ struct ModelCluster {
     std::map<std::string, ModelTopic> topics = {};
     std::map<std::string, PartitionOffsets> groups = {};
     std::set<std::string> active_groups = {};
+    std::set<std::string> share_groups = {};  // `groups` has their start offsets.
+    bool supports_share_groups = true;
     std::int64_t quota = 0;  // A client may fetch so many records in a second. 0 is no limit.
 
     ModelTopic& add_topic(const std::string& name, std::int32_t partitions, Settings settings);
@@ -77,11 +82,17 @@ struct Traffic {
     std::function<void(const std::string& cluster, const std::string& topic, Settings&)>
         edit_settings = {};
     std::string hidden_offsets = {};  // No group shows its offsets in this topic.
+    bool hides_unreplicated = false;
+    bool hides_share_groups = false;
+    std::set<PartitionName> failing_searches = {};  // Their remote index is not loaded.
 
     int writes = 0;
     int fetches = 0;
     int other_requests = 0;
     int throttled = 0;
+    // These count the searches for a time in tiered topics, and their fetches too for the maximum.
+    int remote_searches = 0;
+    int most_remote_reads = 0;  // One request has had so many.
     bool is_dead = false;
     Millis last_start_request = 0;
 };

@@ -14,6 +14,7 @@ using Side = MirrorCluster::Side;
 
 constexpr Millis kSecond = 1000;
 constexpr std::int64_t kSegmentBytes = 200;
+constexpr std::int32_t kMinIsr = 2;
 
 std::map<std::string, ModelRecord> last_records(const std::vector<ModelRecord>& records) {
     std::map<std::string, ModelRecord> last;
@@ -34,8 +35,8 @@ bool has_origin(std::span<const ModelRecord> records, std::int64_t origin) {
 MoveFaults MoveFaults::pick(sim::Random& random) {
     const auto often = [&] { return random.chance(40); };
     const auto seldom = [&] { return random.chance(15); };
-    return {often(), often(),  seldom(), often(),  often(), often(),
-            often(), seldom(), seldom(), seldom(), often(), seldom()};
+    return {often(),  often(),  seldom(), often(),  often(),  often(), often(), seldom(),
+            seldom(), seldom(), often(),  seldom(), seldom(), often(), seldom()};
 }
 
 Move::Move(std::uint64_t seed, MoveFaults faults, std::int32_t partitions)
@@ -55,6 +56,11 @@ Move::Move(std::uint64_t seed, MoveFaults faults, std::int32_t partitions)
         }
     }
     source.groups["billing"][{kLeftBehindTopic, 0}] = 0;
+    target.supports_share_groups = !faults_.old_target;
+    for (const auto& name : faults_.share_group ? mirrored_ : std::vector<PartitionName>()) {
+        source.share_groups.insert(kSharingGroup);
+        source.groups[kSharingGroup][name] = random_.between(0, source.log(name).end);
+    }
 }
 
 void Move::create_topics(std::int32_t partitions) {
@@ -69,6 +75,7 @@ void Move::create_topics(std::int32_t partitions) {
         settings["delete.retention.ms"] = tombstones;
         settings["segment.bytes"] = std::to_string(kSegmentBytes);
         settings["max.message.bytes"] = "1048588";
+        settings[kMinIsrKey] = std::to_string(kMinIsr);
         const auto count = name == kLeftBehindTopic ? 1 : partitions;
         source.add_topic(name, count, settings);
         for (const auto& partition : partitions_of(name, count)) {
@@ -127,6 +134,9 @@ void Move::advance(Millis time) {
 // A reading runs inside whatever waits, so that it interleaves with a cutover.
 void Move::tick() {
     for (const auto& [name, truth] : truths_) {
+        if (faults_.shrinking_isrs) {
+            change_isr(name);
+        }
         if (is_working_ && random_.chance(60)) {
             produce(name, clock.now - (faults_.odd_records ? clock.now % 5000 : 0));
         }
@@ -157,14 +167,41 @@ void Move::produce(const PartitionName& name, Millis timestamp) {
     ModelRecord record{.timestamp = is_odd && random_.chance(2) ? timestamp + 3'600'000 : timestamp,
                        .key = std::to_string(random_.below(random_.chance(50) ? 3 : 40)),
                        .value = std::to_string(is_odd ? random_.between(0, 1) : log.end),
-                       .origin = log.end,
                        .is_aborted = random_.chance(5)};
     if (random_.chance(25)) {
         record.value.reset();
     }
+    if (log.in_sync >= kMinIsr) {
+        replicate(name, std::move(record));
+    } else {
+        record.is_aborted = false;  // A transaction needs acks=all.
+        log.unreplicated.push_back(std::move(record));
+    }
+}
+
+void Move::replicate(const PartitionName& name, ModelRecord record) {
+    auto& log = source.log(name);
+    record.origin = log.end;
     log.append(record);
     truths_[name].written.push_back(log.records.back());
     log.end += record.is_aborted ? 1 : 0;  // The marker takes an offset.
+}
+
+void Move::restore_isr(const PartitionName& name) {
+    auto& log = source.log(name);
+    log.in_sync = 3;
+    for (auto& record : std::exchange(log.unreplicated, {})) {
+        replicate(name, std::move(record));
+    }
+}
+
+void Move::change_isr(const PartitionName& name) {
+    auto& log = source.log(name);
+    if (random_.below(300) == 0) {
+        log.in_sync = static_cast<std::int32_t>(random_.between(1, 2));
+    } else if (random_.chance(2)) {
+        restore_isr(name);
+    }
 }
 
 void Move::consume() {
@@ -182,7 +219,7 @@ void Move::consume() {
 }
 
 void Move::copy() {
-    if (!copies()) {
+    if (!copies() || is_copier_stuck) {
         return;
     }
     for (const auto& name : mirrored_) {
@@ -268,7 +305,7 @@ Result<void> Move::take_reading() {
         return {};
     }
     MirrorSurvey survey(from, to, state);
-    TRY_VOID(survey.measure(offsets_, false));
+    TRY_VOID(survey.measure(offsets_, false, &searches_));
     TRY_VOID(monitor_.record(survey));
     for (const auto& [name, partition] : survey.partitions) {
         auto& first = truths_[name].first_owed;
@@ -314,12 +351,21 @@ Result<SwitchOutcome> Move::cut_over(Traffic& traffic, SwitchOptions options) {
     if (state.phase == Phase::cut_over) {
         TRY_VOID(to.read_topics({.all = true, .names = {}}));
         TRY_VOID(switchover.restore_settings());
-        return SwitchOutcome();
+        return switchover.check_late_writes(from);
     }
     cutover_began_ = clock.now;
     auto outcome = switchover.cut_over(from);
     last_start_request_ = traffic.last_start_request;
     return outcome;
+}
+
+Result<SwitchOutcome> Move::fail_over() {
+    Traffic traffic;
+    auto to = open_model(target, clock, traffic, Side::target, kSwitchPatience);
+    MirrorStore store(kName);
+    TRY(auto state, store.load(to));
+    const SwitchOptions options{.accepts_loss = true};
+    return Switchover(state, store, to, options).fail_over();
 }
 
 // Nothing can keep a cluster from cleaning up right after a check, or after the cutover.
@@ -328,9 +374,11 @@ std::string Move::check_group(const std::string& group, const PartitionName& nam
     auto& truth = truths_[name];
     const bool is_moved = name.first != kLeftBehindTopic;
     const auto given = target.groups[group].find(name);
-    const auto readable = given == target.groups[group].end() || given->second < 0
-                              ? std::span<const ModelRecord>()
-                              : target.log(name).from(given->second);
+    const auto readable =
+        given == target.groups[group].end() || given->second < 0 ||
+                source.share_groups.contains(group) != target.share_groups.contains(group)
+            ? std::span<const ModelRecord>()
+            : target.log(name).from(given->second);
     const bool compacts = cleanup_of(source.topics.at(name.first).settings).compacts;
     auto last = last_records(truth.written);
     for (const auto& record : truth.written) {
@@ -370,6 +418,9 @@ std::string Move::check_keys(const PartitionName& name) {
 }
 
 std::string Move::broken_promise() {
+    for (const auto& [name, truth] : truths_) {
+        restore_isr(name);
+    }
     std::string broken;
     for (const auto& [group, offsets] : source.groups) {
         if (std::ranges::none_of(mirrored_, [&](auto& name) { return offsets.contains(name); })) {

@@ -22,6 +22,9 @@ struct MoveFaults {
     bool deletes_records = false;
     bool odd_records = false;
     bool rehearsal = false;
+    bool shrinking_isrs = false;
+    bool share_group = false;
+    bool old_target = false;  // It has no share groups.
 
     static MoveFaults pick(sim::Random& random);
 };
@@ -29,6 +32,7 @@ struct MoveFaults {
 class Move {
   public:
     static constexpr const char* kLeftBehindTopic = "shuffle";
+    static constexpr const char* kSharingGroup = "workers";
 
     Move(std::uint64_t seed, MoveFaults faults, std::int32_t partitions = 2);
     Move(const Move&) = delete;
@@ -40,7 +44,12 @@ class Move {
     // It gives up after a few minutes.
     void wait_until_copied();
     Result<SwitchOutcome> cut_over(Traffic& traffic, SwitchOptions options = {});
+    Result<SwitchOutcome> fail_over();
     MirrorState state();
+    // A producer with acks=1 writes one record.
+    void produce(const PartitionName& name, Millis timestamp);
+    // The source's partition gets all its replicas back, and shows what it has acknowledged.
+    void restore_isr(const PartitionName& name);
     bool copies() const { return target.active_groups.contains(state_topic(kName)); }
 
     // Returns how the last cutover has broken its promise, or an empty text.
@@ -50,6 +59,7 @@ class Move {
     ModelCluster source{.id = "source"};
     ModelCluster target{.id = "target"};
     Traffic run_traffic;
+    bool is_copier_stuck = false;
 
   private:
     static constexpr const char* kName = "old";
@@ -77,12 +87,14 @@ class Move {
     MirrorStore store_{kName};
     CompactedTopic offsets_{state_topic(kName) + ".offsets"};
     MirrorMonitor monitor_{store_};
+    RemoteSearches searches_;
 
     void create_topics(std::int32_t partitions);
     void create_mirror();
     void advance(Millis time);
     void tick();
-    void produce(const PartitionName& name, Millis timestamp);
+    void replicate(const PartitionName& name, ModelRecord record);
+    void change_isr(const PartitionName& name);
     void consume();
     void copy();
     void stop_copier(bool stores_positions);

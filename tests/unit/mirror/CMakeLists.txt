@@ -1,2 +1,2 @@
-ballast_test(mirror_rules_test SOURCES copy_settings_test.cpp rules_test.cpp translation_test.cpp
+ballast_test(mirror_rules_test SOURCES copy_settings_test.cpp disk_watch_test.cpp rules_test.cpp translation_test.cpp
   DEPS ballast_coordinator_mirror_rules ballast_kafka_records)

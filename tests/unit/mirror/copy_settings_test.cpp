@@ -74,6 +74,15 @@ TEST(CopySettings, KeepTheCompressionAndLeaveRoom) {
               "snappy");
 }
 
+TEST(CopySettings, KeepEverythingIfTheCleanupPolicyIsEmpty) {
+    const auto facts = facts_with({{"cleanup.policy", ""}, {"retention.bytes", "8000"}});
+    const auto copy = plan_copy(facts).created;
+    EXPECT_EQ(copy.at("cleanup.policy"), "delete");
+    EXPECT_EQ(copy.at("retention.ms"), "-1");
+    EXPECT_EQ(copy.at("retention.bytes"), "-1");
+    EXPECT_THAT(missing_settings(facts, facts_with({}).source), ElementsAre("retention.ms=-1"));
+}
+
 TEST(CopySettings, ThatAnExistingTopicLacksAreNamed) {
     const auto facts = facts_with({});
     EXPECT_THAT(missing_settings(facts, facts.source), IsEmpty());
