@@ -206,6 +206,30 @@ std::optional<ValueProblem> version_problem(std::string_view minor, std::string_
                         fmt::format("use {} or an earlier version", minor)};
 }
 
+bool is_in_any_kafka(std::string_view key) {
+    return !key.contains('\n') && embedded::kKafkaKeys.contains(fmt::format("\n{} ", key));
+}
+
+// Keys are often copied from environment variables and from other tools' files.
+std::string in_usual_spelling(std::string_view key) {
+    auto out = to_lower(key);
+    std::ranges::replace_if(out, [](char c) { return c == '_' || c == '-'; }, '.');
+    return out;
+}
+
+// Whether they differ in one place, by at most two characters.
+bool differs_by_slip(std::string_view one, std::string_view other) {
+    while (!one.empty() && !other.empty() && one.front() == other.front()) {
+        one.remove_prefix(1);
+        other.remove_prefix(1);
+    }
+    while (!one.empty() && !other.empty() && one.back() == other.back()) {
+        one.remove_suffix(1);
+        other.remove_suffix(1);
+    }
+    return std::max(one.size(), other.size()) <= 2;
+}
+
 }  // namespace
 
 const ConfigKey* ConfigKeys::look_up(std::string_view key) const {
@@ -263,6 +287,34 @@ std::optional<std::string> ConfigKeys::nearest_to(std::string_view key) const {
     const auto near = nearest(word, names);
     return near ? std::optional(std::string(key.substr(0, key.size() - word.size())) + *near)
                 : std::nullopt;
+}
+
+std::optional<std::string> ConfigKeys::misspelled(std::string_view key, bool may_be_foreign) const {
+    const auto general = without_listener(key);
+    const auto word = general.empty() ? key : general;
+    const std::string listener(key.substr(0, key.size() - word.size()));
+    if (is_in_any_kafka(word)) {
+        return std::nullopt;
+    }
+    const auto given = in_usual_spelling(word);
+    const auto same = std::ranges::find(
+        keys_, given, [](const ConfigKey& known) { return in_usual_spelling(known.name); });
+    if (same != keys_.end()) {
+        return listener + std::string(same->type == "topic" ? same->allowed : same->name);
+    }
+    auto near = nearest_to(key);
+    if (!near) {
+        return std::nullopt;
+    }
+    const auto meant = in_usual_spelling(near->substr(listener.size()));
+    if (given.ends_with("." + meant) || given.starts_with(meant + ".")) {
+        return std::nullopt;  // Plugins name their keys after Kafka's.
+    }
+    const bool is_slip = differs_by_slip(given, meant);
+    const bool begins_alike = split(given, '.').front() == split(meant, '.').front();
+    const bool is_near = may_be_foreign ? is_slip && (begins_alike || !given.contains('.'))
+                                        : is_slip || begins_alike;
+    return is_near ? near : std::nullopt;
 }
 
 std::optional<ValueProblem> ConfigKeys::problem_with(const ConfigKey& key,

@@ -33,6 +33,9 @@ class ConfigKeys {
     const ConfigKey* find(std::string_view key) const;
     // The one that was meant, where a slip of the pen explains the key.
     std::optional<std::string> nearest_to(std::string_view key) const;
+    // The same for an unknown key that can hardly be meant as it is. A key of another Kafka version
+    // never is one. If a plugin may read it, neither is a key with a first word of its own.
+    std::optional<std::string> misspelled(std::string_view key, bool may_be_foreign) const;
     // As ConfigDef.parseType reads a value and its validators judge it. Empty where all is well.
     std::optional<ValueProblem> problem_with(const ConfigKey& key, std::string_view value) const;
     // Returns why Kafka would refuse this setting of a topic. It does not check the range of

@@ -5,11 +5,10 @@
 #include <algorithm>
 #include <array>
 
-#include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "common/document/brokers_listeners.hpp"
+#include "common/document/config_conflicts.hpp"
 #include "common/document/config_keys.hpp"
-#include "common/document/config_values.hpp"
 #include "common/document/listener_pairs.hpp"
 #include "common/document/listeners.hpp"
 #include "common/document/owned_keys.hpp"
@@ -24,18 +23,6 @@ using Config = std::map<std::string, std::string>;
 // The first one that is set counts (KafkaConfig.getLogRetentionTimeMillis).
 constexpr std::array<std::string_view, 3> kRetention{"log.retention.ms", "log.retention.minutes",
                                                      "log.retention.hours"};
-
-// A broker does not start where the first is above the second (KafkaConfig.validateValues).
-struct Ordered {
-    std::string_view lower;
-    std::int64_t lower_default;
-    std::string_view upper;
-    std::int64_t upper_default;
-};
-constexpr std::array kOrdered{
-    Ordered{"replica.fetch.wait.max.ms", 500, "replica.socket.timeout.ms", 30'000},
-    Ordered{"replica.fetch.wait.max.ms", 500, "replica.lag.time.max.ms", 30'000},
-};
 
 // The provider of the first ${provider:...} that brokers do not have; "dir" is ours.
 std::optional<std::string_view> unknown_provider(std::string_view value) {
@@ -57,6 +44,7 @@ class Review {
           config_(of(document)),
           accepted_(accepted == nullptr ? nullptr : &of(*accepted)),
           keys_(role, document.kafka.version),
+          lists_plug_ins_(role == Role::kafka && !document.kafka.plugins.empty()),
           refused_(refused),
           warnings_(warnings) {}
 
@@ -72,8 +60,6 @@ class Review {
         }
         if (role_ == Role::kafka) {
             check_retention();
-            (void)std::ranges::any_of(kOrdered,
-                                      [this](const Ordered& pair) { return refuse_order(pair); });
         }
     }
 
@@ -84,6 +70,7 @@ class Review {
     const Config& config_;
     const Config* accepted_;
     ConfigKeys keys_;
+    bool lists_plug_ins_;
     std::optional<bool> has_plug_in_;  // looked for when it matters first
     Findings& refused_;
     Findings& warnings_;
@@ -130,10 +117,10 @@ class Review {
         }
         const auto* known = keys_.find(key);
         if (known == nullptr) {
-            warn_of_unknown(key);
+            look_at_unknown(key);
         } else if (known->type == "topic") {
-            warnings_.add(path(key), "this is a topic configuration, not a broker configuration",
-                          fmt::format("for the broker default, use {}", known->allowed));
+            refuse(key, "this is a topic configuration, which brokers ignore",
+                   fmt::format("for the broker default, use {}", known->allowed), stands(key));
         } else if (!value.contains("${")) {
             if (auto problem = keys_.problem_with(*known, value)) {
                 refuse(key, std::move(problem->message), std::move(problem->hint), stands(key));
@@ -150,14 +137,21 @@ class Review {
 
     bool has_plug_in() {
         if (!has_plug_in_) {
-            has_plug_in_ = std::ranges::any_of(
-                config_, [this](const auto& entry) { return names_plug_in(entry.first); });
+            has_plug_in_ =
+                lists_plug_ins_ || std::ranges::any_of(config_, [this](const auto& entry) {
+                    return names_plug_in(entry.first);
+                });
         }
         return *has_plug_in_;
     }
 
-    void warn_of_unknown(const std::string& key) {
+    void look_at_unknown(const std::string& key) {
         const auto near = keys_.nearest_to(key);
+        if (const auto meant = keys_.misspelled(key, role_ != Role::kafka || has_plug_in())) {
+            refuse(key, fmt::format("{} has no such key and ignores it", program()),
+                   fmt::format("did you mean {}?", *meant), stands(key));
+            return;
+        }
         if (!near && has_plug_in()) {
             return;
         }
@@ -181,28 +175,6 @@ class Review {
             }
             return;
         }
-    }
-
-    std::optional<std::int64_t> number(std::string_view key, std::int64_t otherwise) const {
-        const auto at = config_.find(std::string(key));
-        return at == config_.end() ? otherwise : parse_integer(trim(at->second));
-    }
-
-    // True where it did.
-    bool refuse_order(const Ordered& pair) {
-        const auto lower = number(pair.lower, pair.lower_default);
-        const auto upper = number(pair.upper, pair.upper_default);
-        const bool wrong = lower && upper && *lower > *upper;
-        if (wrong) {
-            const auto told = config_.contains(std::string(pair.upper)) ? pair.upper : pair.lower;
-            refuse(told,
-                   fmt::format("a broker does not start with {} {} above {} {}", pair.lower, *lower,
-                               pair.upper, *upper),
-                   told == pair.upper ? fmt::format("use {} or more", *lower)
-                                      : fmt::format("use at most {}", *upper),
-                   stands(pair.lower) && stands(pair.upper));
-        }
-        return wrong;
     }
 };
 
@@ -301,31 +273,21 @@ void review_listener_keys(const Document& document, const Document* accepted, Fi
             continue;
         }
         if (!has_controllers || name != "controller2") {
-            warnings.add(
-                "kafka.config." + key,
-                fmt::format("the cluster has no listener '{}', so Kafka ignores this key", name),
-                "use one of " + join(names, ", "));
+            // Any other name may be that of a listener that is added later.
+            const bool is_misspelled =
+                std::ranges::count(names, to_lower(name)) > 0 &&
+                (accepted == nullptr || !accepted->kafka.config.contains(key));
+            (is_misspelled ? refused : warnings)
+                .add("kafka.config." + key,
+                     fmt::format("the cluster has no listener '{}', so Kafka ignores this key",
+                                 name),
+                     "use one of " + join(names, ", "));
         } else if (is_own_controller_key(key, name)) {
             (accepted != nullptr && accepted->kafka.config.contains(key) ? warnings : refused)
                 .add("kafka.config." + key,
                      "Ballast sets this key: it configures the controller listener", "remove it");
         }
     }
-}
-
-void warn_of_min_isr(const Document& document, Findings& warnings) {
-    const auto now = replication_of(document.kafka);
-    const auto compare = [&](const std::string& key, int least, int factor) {
-        if (document.kafka.config.contains(key) && least > factor) {
-            warnings.add("kafka.config." + key,
-                         fmt::format("{} is more than the {}: Kafka uses {}, and writes "
-                                     "stall whenever a broker stops",
-                                     least, counted(factor, "replica"), factor),
-                         fmt::format("use {}", factor >= 3 ? factor - 1 : 1));
-        }
-    };
-    compare("min.insync.replicas", now.min_insync, now.factor);
-    compare("transaction.state.log.min.isr", now.transaction_min_isr, now.transaction_factor);
 }
 
 }  // namespace
@@ -338,7 +300,7 @@ void review_config(const Document& document, const Document* accepted, Findings&
     review_authorizer(document, accepted, refused, warnings);
     review_references(document, accepted, refused, warnings);
     review_listener_keys(document, accepted, refused, warnings);
-    warn_of_min_isr(document, warnings);
+    review_conflicts(document, accepted, refused, warnings);
 }
 
 }  // namespace ballast::document

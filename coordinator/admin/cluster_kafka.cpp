@@ -120,11 +120,13 @@ Result<bool> ClusterKafka::has_client_topics() {
 }
 
 Result<void> ClusterKafka::validate(const guard::TopicCreation& change) {
-    return topics_.validate(change);
+    TRY_VOID(topics_.validate(change));
+    return topics_.check_message_limit(change);
 }
 
 Result<void> ClusterKafka::validate(const guard::TopicChange& change) {
-    return topics_.validate(change);
+    TRY_VOID(topics_.validate(change));
+    return topics_.check_message_limit(change);
 }
 
 Result<void> ClusterKafka::validate(const guard::BrokerChange& change) {
@@ -144,10 +146,12 @@ Result<void> ClusterKafka::validate(const document::DeclaredUser& user) {
 }
 
 Result<void> ClusterKafka::send(const Approved<guard::TopicCreation>& change) {
+    TRY_VOID(topics_.check_message_limit(*change));
     return topics_.create(change);
 }
 
 Result<void> ClusterKafka::send(const Approved<guard::TopicChange>& change) {
+    TRY_VOID(topics_.check_message_limit(*change));
     return topics_.alter(change);
 }
 

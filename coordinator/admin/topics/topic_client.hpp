@@ -56,6 +56,13 @@ class TopicClient {
     // As kafka::ask_target_factors(), from the controller.
     Result<kafka::ReplicationFactors> target_factors(std::span<const kafka::Topic> topics);
 
+    // Refuses a max.message.bytes that no request to the brokers can carry. If their limit cannot
+    // be read, it refuses nothing.
+    Result<void> check_message_limit(const std::string& topic, std::string_view value);
+    Result<void> check_message_limit(const guard::TopicCreation& topic);
+    // A limit may always be lowered.
+    Result<void> check_message_limit(const guard::TopicChange& wanted);
+
     // These return the refusal that the change would get.
     Result<void> validate(const guard::TopicCreation& topic);
     Result<void> validate(const guard::TopicChange& wanted);

@@ -163,6 +163,9 @@ Result<AdminAnswer> post_topic(const AdminCluster& cluster, const AdminRequest& 
     }
     TopicClient client(broker_agents(cluster), {});
     TRY(const auto approved, guard::approve(topic, {}));
+    if (auto fits = client.check_message_limit(topic); !fits && !(may_exist && client.read(name))) {
+        return std::unexpected(std::move(fits).error());
+    }
     const auto done = Applies ? client.create(approved) : client.validate(topic);
     if (!done && (!may_exist || !is_existing_topic(done.error()))) {
         return std::unexpected(done.error());

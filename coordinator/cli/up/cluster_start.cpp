@@ -9,6 +9,7 @@
 
 #include "common/base/files.hpp"
 #include "common/document/brokers_listeners.hpp"
+#include "common/document/config_conflicts.hpp"
 #include "common/document/listener_pairs.hpp"
 #include "common/document/protocol_version.hpp"
 #include "coordinator/admin/declared/folder_store.hpp"
@@ -82,6 +83,11 @@ Result<void> ClusterStart::open() {
                            : std::move(wanted.document);
         wanted_.security.shares_listener_settings |=
             !present_ && needs_shared_listener_settings(wanted_);
+        if (const auto overlap =
+                document::new_cache_overlap(wanted_, present_ ? &*present_ : nullptr,
+                                            std::array{place_.folder.root.string()})) {
+            return fail(ErrorKind::refused, document::to_string(*overlap), "SETTING_REFUSED");
+        }
         notes_ = std::move(wanted.notes);
         for (const auto& warning : base.warnings) {
             notes_.push_back(document::to_string(warning));

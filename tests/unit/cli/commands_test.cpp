@@ -175,12 +175,14 @@ TEST_F(Commands, ConfigValidateListsEveryProblem) {
     EXPECT_THAT(fake_.err, HasSubstr("cluster.yaml:3:"));
 }
 
-TEST_F(Commands, ConfigValidateWarnsOfATypingError) {
+TEST_F(Commands, ConfigValidateRefusesATypingErrorAndWarnsOfOtherUnknownKeys) {
     const auto typo = file("apiVersion: ballast/v1\nkafka: {config: {log.retension.ms: 1}}\n");
-    EXPECT_EQ(ballast({"config", "validate", typo}), 0);
-    EXPECT_THAT(fake_.err, HasSubstr("warning: "));
+    EXPECT_EQ(ballast({"config", "validate", typo}), 1);
     EXPECT_THAT(fake_.err, HasSubstr("did you mean log.retention.ms?"));
-    EXPECT_EQ(ballast({"config", "validate", typo, "-o", "json"}), 0);
+    const auto unknown = file("apiVersion: ballast/v1\nkafka: {config: {acme.gate.url: x}}\n");
+    EXPECT_EQ(ballast({"config", "validate", unknown}), 0);
+    EXPECT_THAT(fake_.err, HasSubstr("warning: "));
+    EXPECT_EQ(ballast({"config", "validate", unknown, "-o", "json"}), 0);
     EXPECT_THAT(fake_.out, HasSubstr("\"warnings\": ["));
 }
 

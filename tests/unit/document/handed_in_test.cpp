@@ -26,6 +26,16 @@ std::vector<std::string> warnings_of(const std::string& body, const Document* ac
     return out;
 }
 
+// Empty if the document is accepted.
+std::string refusals_of(const std::string& body, const Document* accepted = nullptr) {
+    const auto reading = read(kBegin + body, "f", accepted);
+    return reading ? "" : to_lines(reading.error());
+}
+
+std::string with_config(const std::string& config) {
+    return "kafka: {config: {" + config + "}}\n";
+}
+
 // As the first released version wrote what it had accepted.
 std::string accepted_text(const std::string& config, const std::string& zookeeper_config = "{}") {
     return "apiVersion: ballast/v1\nname: old\nkafka:\n  version: 3.9.2\n  replicas: 3\n"
@@ -62,7 +72,10 @@ INSTANTIATE_TEST_SUITE_P(
                       "log.preallocate: \"yes\"", "compression.type: GZIP", "log.roll.ms: 0",
                       "log.cleaner.min.cleanable.ratio: 50", "inter.broker.protocol.version: 4.0",
                       "replica.fetch.wait.max.ms: 40000", "ssl.key.password: \"${env:PASSWORD}\"",
-                      "ssl.keystore.location: \"${file:/x:y}\""));
+                      "ssl.keystore.location: \"${file:/x:y}\"", "log.retension.ms: 1",
+                      "retention.ms: 1", "listener.name.CLIENTS.ssl.keystore.type: PEM",
+                      "min.insync.replicas: 5", "socket.request.max.bytes: 1000",
+                      "rsm.config.fetch.chunk.cache.path: /ballast"));
 
 TEST(HandedIn, AChangedValueIsRefusedAsANewOne) {
     const auto accepted = read_accepted(accepted_text("log.roll.hours: 1e2"), "f");
@@ -89,20 +102,37 @@ TEST(HandedIn, AHeapIsAsTheJvmReadsItWhereItIsNew) {
               2'000'000'000);
 }
 
-TEST(HandedIn, UnknownKeysAreTold) {
-    EXPECT_THAT(warnings_of("kafka: {config: {log.retension.ms: 86400000}}\n"),
-                ElementsAre("f:2:18: kafka.config.log.retension.ms: Kafka 3.9 has no such key and "
-                            "ignores it; did you mean log.retention.ms?"));
-    EXPECT_THAT(warnings_of("kafka: {config: {retention.ms: 1}}\n"),
-                ElementsAre(HasSubstr("for the broker default, use log.retention.ms")));
-    EXPECT_THAT(warnings_of("kafka: {config: {listener.name.clients.ssl.keystore.typ: JKS}}\n"),
-                ElementsAre(HasSubstr("did you mean listener.name.clients.ssl.keystore.type?")));
+TEST(HandedIn, NearMissesAreRefused) {
+    EXPECT_EQ(refusals_of(with_config("log.retension.ms: 86400000")),
+              "f:2:18: kafka.config.log.retension.ms: Kafka 3.9 has no such key and "
+              "ignores it; did you mean log.retention.ms?");
+    for (const auto& [config, meant] :
+         {std::pair{"retention.ms: 1", "for the broker default, use log.retention.ms"},
+          {"listener.name.clients.ssl.keystore.typ: JKS",
+           "listener.name.clients.ssl.keystore.type?"},
+          {"listener.name.CLIENTS.ssl.keystore.type: PEM", "use one of clients"},
+          {"LOG_RETENTION_MS: 1", "log.retention.ms?"},
+          {"lgo.retention.ms: 1", "log.retention.ms?"},
+          {"log.retention.days: 1", "did you mean log.retention."},
+          {"min.insync.replica: 1", "min.insync.replicas?"},
+          {"log.retension.ms: 1, metric.reporters: a.B", "log.retention.ms?"}}) {
+        EXPECT_THAT(refusals_of(with_config(config)), HasSubstr(meant)) << config;
+    }
+    EXPECT_THAT(refusals_of("zookeeper: {config: {snapcount: 1000}}\n"), HasSubstr("snapCount?"));
+}
+
+TEST(HandedIn, OtherUnknownKeysAreTold) {
     EXPECT_THAT(warnings_of("kafka: {version: 3.7.2, config: {compression.lz4.level: 3}}\n"),
                 ElementsAre(HasSubstr("Kafka 3.7 has no such key")));
-    EXPECT_THAT(warnings_of("zookeeper: {config: {snapcount: 1000}}\n"),
-                ElementsAre(HasSubstr("did you mean snapCount?")));
     EXPECT_THAT(warnings_of("zookeeper: {config: {jute.maxbuffer: 4194304}}\n"),
                 ElementsAre(HasSubstr("zookeeper.jvm.options")));
+    for (const char* config :
+         {"acme.gate.url: x", "s3.ssl.keystore.location: /x", "audit.retention.ms: 1",
+          "logs.retention.ms: 1, metric.reporters: a.B",
+          "log.retention.days: 1, metric.reporters: a.B",
+          "listener.name.later.ssl.keystore.type: PEM"}) {
+        EXPECT_EQ(refusals_of(with_config(config)), "") << config;
+    }
 }
 
 TEST(HandedIn, KeysOfPlugInsAreTheirOwn) {
@@ -124,12 +154,58 @@ TEST(HandedIn, WhatKafkaTakesIsTaken) {
     }
 }
 
-TEST(HandedIn, AMinIsrAboveTheFactorIsAWarning) {
-    for (const char* config : {"min.insync.replicas: 4", "transaction.state.log.min.isr: 9"}) {
-        EXPECT_THAT(warnings_of(std::string("kafka: {config: {") + config + "}}\n"),
-                    ElementsAre(HasSubstr("more than the 3 replicas: Kafka uses 3")));
+TEST(HandedIn, ContradictionsAreRefusedAndTheirAdviceWorks) {
+    struct Row {
+        std::string wrong;
+        const char* advice;
+        std::string right;
+    };
+    const std::string large = "message.max.bytes: 10485760, ";
+    for (const auto& [wrong, advice, right] : std::vector<Row>{
+             {"min.insync.replicas: '+4'", "use 2", "min.insync.replicas: 2"},
+             {"transaction.state.log.min.isr: 9", "use 2", "transaction.state.log.min.isr: 2"},
+             {"min.insync.replicas: 2, default.replication.factor: 1", "use 1",
+              "min.insync.replicas: 1, default.replication.factor: 1"},
+             {large + "socket.request.max.bytes: 2097152", "use 10485760 or more",
+              large + "socket.request.max.bytes: 10485760"},
+             {large + "log.segment.bytes: 2097152", "use 10485760 or more",
+              large + "log.segment.bytes: 10485760"},
+             {"message.max.bytes: 209715200", "use at most 104857600",
+              "message.max.bytes: 104857600"},
+             {"queued.max.request.bytes: 1000", "use 104857600 or more",
+              "queued.max.request.bytes: -1"},
+             {"group.max.session.timeout.ms: 5000", "use 6000 or more",
+              "group.max.session.timeout.ms: 6000"},
+             {"broker.heartbeat.interval.ms: 10000", "use at most 9000",
+              "broker.heartbeat.interval.ms: 3000"},
+             {"rlmm.config.remote.log.metadata.topic.replication.factor: 4", "use at most 3",
+              "rlmm.config.remote.log.metadata.topic.replication.factor: 3"}}) {
+        EXPECT_THAT(refusals_of(with_config(wrong)), HasSubstr(advice)) << wrong;
+        EXPECT_THAT(warnings_of(with_config(right)), IsEmpty()) << right;
     }
-    EXPECT_THAT(warnings_of("kafka: {config: {offsets.topic.replication.factor: 1}}\n"), IsEmpty());
+    EXPECT_THAT(
+        warnings_of(with_config("offsets.topic.replication.factor: 1, log.segment.bytes: 1048576")),
+        IsEmpty());
+}
+
+TEST(HandedIn, ACacheDirectoryMustNotOverlapData) {
+    const auto with_cache = [](const std::string& path,
+                               const std::string& dirs = "data, /disks/cache/data") {
+        return "kafka: {storage: {dirs: [" + dirs +
+               "]}, config: {rsm.config.fetch.chunk.cache.path: '" + path + "'}}\n";
+    };
+    for (const char* path :
+         {"/disks/cache", "/disks/cache/", "/disks/x/../cache/data", "/disks/cache/data/chunks",
+          "/ballast", "/var/lib", "/", ".", "${dir:/x:y}"}) {
+        EXPECT_THAT(refusals_of(with_cache(path)), HasSubstr("can erase")) << path;
+    }
+    for (const char* path : {"/disks/cache/chunks", "/disks/cache/data2", "/ballast-cache"}) {
+        EXPECT_THAT(warnings_of(with_cache(path)), IsEmpty()) << path;
+    }
+    const auto accepted = read(kBegin + with_cache("/disks/cache", "data"), "f");
+    ASSERT_TRUE(accepted);
+    EXPECT_THAT(refusals_of(with_cache("/disks/cache"), &accepted->document),
+                HasSubstr("/disks/cache/data"));
 }
 
 TEST(HandedIn, WordsAreReadAsPeopleSpellThem) {

@@ -20,10 +20,10 @@ TEST(ListenerKeys, WarnIfTheyNameNoListener) {
          {"apps", "clients", "replication", "replication2", "controller", "controller2"}) {
         EXPECT_EQ(verdict_on_listener_key(name + ".ssl.protocol"), "") << name;
     }
-    for (const std::string name : {"app", "APPS"}) {
-        EXPECT_THAT(verdict_on_listener_key(name + ".ssl.protocol"),
-                    testing::ContainsRegex("^cluster.yaml:5:.*no listener '" + name + "'.*apps"));
-    }
+    EXPECT_THAT(verdict_on_listener_key("app.ssl.protocol"),
+                testing::ContainsRegex("^cluster.yaml:5:.*no listener 'app'.*apps"));
+    EXPECT_THAT(verdict_on_listener_key("APPS.ssl.protocol"),
+                testing::ContainsRegex("^refused: .*no listener 'APPS'.*apps"));
     EXPECT_THAT(verdict_on_listener_key("controller.ssl.protocol", "3.9.2"),
                 testing::HasSubstr("no listener 'controller'"));
 }

@@ -132,8 +132,9 @@ a no-break space in place of a space.
 ## Kafka and ZooKeeper settings
 
 Ballast knows the names, types and ranges of the settings of Kafka 3.7 to 3.9, Kafka 4.0 to 4.4 and ZooKeeper.
-It refuses a value with which a broker would not start. An unknown key causes only a warning that names the
-closest known key, because plugins have keys of their own.
+It refuses a value with which a broker would not start. It also refuses
+[misspelled keys and contradictions](configuration-details.md#refused-settings). Any other unknown key causes
+only a warning, because plugins have keys of their own.
 
 In `kafka.config`, `${dir:DIRECTORY:FILE}` stands for the contents of a file on the node. No other config
 provider is available, so `${env:...}` and `${file:...}` are refused.
