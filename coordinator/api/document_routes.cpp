@@ -3,6 +3,7 @@
 #include <json/json.h>
 
 #include <algorithm>
+#include <set>
 
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
@@ -21,8 +22,10 @@
 #include "coordinator/plan/change_gate.hpp"
 #include "coordinator/plan/document_change.hpp"
 #include "coordinator/plan/document_steps.hpp"
+#include "coordinator/plan/failing_nodes.hpp"
 #include "coordinator/plan/stray_rules.hpp"
 #include "coordinator/plan/upgrade_notes.hpp"
+#include "coordinator/reconcile/gate/cluster_review.hpp"
 #include "coordinator/reconcile/gate/configuration_gate.hpp"
 #include "coordinator/reconcile/gate/version_change.hpp"
 
@@ -44,8 +47,28 @@ Json::Value changed_value(const std::string& value, const std::string& other) {
                                                              : value;
 }
 
+// A change of dynamic settings starts only the nodes that keep failing.
+std::vector<std::string> restarted_nodes(const DocumentChange& change,
+                                         const std::vector<DocumentStep>& steps,
+                                         const ClusterView& view) {
+    std::set<std::string> affected(change.nodes.begin(), change.nodes.end());
+    if (steps.size() > 1) {
+        for (const auto& step : steps) {
+            affected.insert(step.nodes.begin(), step.nodes.end());
+        }
+    }
+    std::vector<std::string> names;
+    for (const auto& node : view.nodes) {
+        if (change.refused.empty() && affected.contains(node.name) &&
+            (!change.restarts_nothing() || is_failing(view, node))) {
+            names.push_back(node.name);
+        }
+    }
+    return names;
+}
+
 Json::Value change_answer(const DocumentChange& change, const Document& from, const Document& to,
-                          const std::vector<DocumentStep>& steps) {
+                          const std::vector<DocumentStep>& steps, const ClusterView& view) {
     Json::Value out;
     out["against"] = document::revision(from);
     out["revision"] = document::revision(to);
@@ -57,12 +80,17 @@ Json::Value change_answer(const DocumentChange& change, const Document& from, co
         entry["old"] = changed_value(difference.parts.before, difference.parts.after);
         entry["new"] = changed_value(difference.parts.after, difference.parts.before);
         entry["restarts"] = difference.restarts;
+        if (difference.restarts == "kafka" && to.controllers.replicas > 0 &&
+            is_for_controllers(difference.parts.key)) {
+            entry["restarts_controllers"] = true;
+        }
         entry["may_lose_records"] = difference.may_lose;
         entry["less_secure"] = difference.less_secure;
         entry["cuts_off"] = text_array(difference.cuts_off);
         out["changes"].append(entry);
     }
     out["nodes"] = text_array(change.nodes);
+    out["restarted_nodes"] = text_array(restarted_nodes(change, steps, view));
     for (const auto& note : upgrade_notes(from, to)) {
         out["notes"].append(note);
     }
@@ -129,16 +157,24 @@ net::awaitable<Response> post_diff(ApiParts& parts, Request request) {
     if (!reviewed) {
         co_return refusal_response(reviewed.error());
     }
-    const auto& [present, wanted, change, base, scaled] = *reviewed;
+    const auto& [present, wanted, change, base, scaled, warnings, client_errors] = *reviewed;
     std::vector<std::string> notes;
     if (scaled && asked->accepts_scale) {
         notes = co_await review_as_scale(parts, *reviewed, *scaled);
     }
-    auto answer =
-        change_answer(change, present, wanted,
-                      plan_documents(present, wanted, *parts.view(), parts.operations.book()));
+    auto answer = change_answer(
+        change, present, wanted,
+        plan_documents(present, wanted, *parts.view(), parts.operations.book()), *parts.view());
     append_lines(answer, "notes", notes);
     append_lines(answer, "warnings", change.warnings);
+    append_lines(answer, "notes", co_await find_principal_notes(parts, present, wanted));
+    append_lines(answer, "client_errors", client_errors);
+    if (const auto effect = irreversible_step(change); !effect.empty()) {
+        answer["irreversible"] = effect;
+    }
+    for (const auto& warning : warnings) {
+        answer["validation_warnings"].append(document::to_string(warning));
+    }
     if (scaled) {
         answer["scale"]["role"] = std::string(to_string(*scaled));
         answer["scale"]["replicas"] = replicas_of(wanted, *scaled);

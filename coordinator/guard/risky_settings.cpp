@@ -94,13 +94,25 @@ constexpr auto kRiskySettings = std::to_array<RiskySetting>({
      "false"},
     {"remote.storage.enable", "", turns_off, kDropsRemote},
     {"remote.log.delete.on.disable", "", turns_on, kDropsRemote},
-    {"share.delivery.count.limit", "", lowers,
-     "a record that consumers keep releasing is given up after fewer attempts"},
+    {"share.delivery.count.limit", "group.share.delivery.count.limit", lowers,
+     "a record that consumers keep releasing is given up after fewer attempts", "5"},
     {"share.auto.offset.reset", "", starts_later,
      "the group skips the existing records of partitions that it has not read yet"},
     {"errors.deadletterqueue.topic.name", "", clears,
      "records that the group gives up no longer go to a dead letter topic"},
+    {"errors.deadletterqueue.copy.record.enable", "", turns_off,
+     "the dead letter topic gets only the headers that describe a record that the group gives up, "
+     "without its key and value"},
 });
+
+// The last word of a plugin's key that says where its segments are, such as `s3.bucket.name`.
+constexpr auto kPlaceWords =
+    std::to_array<std::string_view>({"account", "backend", "base", "bucket", "container", "dir",
+                                     "directory", "endpoint", "prefix", "root", "uri"});
+constexpr auto kFillerWords = std::to_array<std::string_view>({"class", "name", "path", "url"});
+// Keys with these words name other places.
+constexpr auto kOtherPlaces = std::to_array<std::string_view>(
+    {"cache", "credential", "metric", "proxy", "temp", "tmp", "token"});
 
 }  // namespace
 
@@ -126,6 +138,21 @@ std::string_view configuration_risk(std::string_view key, const SettingValue& fr
     const auto* const unset = row->broker_default;
     return unset == nullptr ? row->risk
                             : setting_risk(key, from.value_or(unset), to.value_or(unset));
+}
+
+bool names_remote_place(std::string_view plugin_key) {
+    auto key = to_lower(plugin_key);
+    std::ranges::replace_if(key, [](char c) { return c == '_' || c == '-'; }, '.');
+    auto words = split(key, '.');
+    while (!words.empty() && std::ranges::count(kFillerWords, words.back()) > 0) {
+        words.pop_back();
+    }
+    // A key of filler words alone, such as `path`, can only be about the store.
+    return std::ranges::none_of(kOtherPlaces, [&](auto word) { return key.contains(word); }) &&
+           (words.empty() || words.back() == "storage" ||
+            std::ranges::any_of(kPlaceWords, [&](auto word) {
+                return words.back() == word || words.back() == std::string(word) + "name";
+            }));
 }
 
 }  // namespace ballast::guard

@@ -19,4 +19,7 @@ std::string_view setting_risk(std::string_view key, const SettingValue& from,
 std::string_view configuration_risk(std::string_view key, const SettingValue& from,
                                     const SettingValue& to);
 
+// Whether a key of a remote storage manager, without its prefix, says where the segments are.
+bool names_remote_place(std::string_view plugin_key);
+
 }  // namespace ballast::guard

@@ -1,9 +1,11 @@
 #include "coordinator/plan/change_gate.hpp"
 
+#include <algorithm>
 #include <string>
 #include <vector>
 
 #include "common/base/text.hpp"
+#include "common/document/protocol_version.hpp"
 #include "coordinator/guard/effect.hpp"
 
 namespace ballast::coordinator {
@@ -53,6 +55,24 @@ Result<void> check_confirmed(const DocumentChange& change, Confirmations given) 
             kBlocksWrites);
     }
     return {};
+}
+
+std::string irreversible_step(const DocumentChange& change) {
+    const auto parts_of = [&](const std::string& key) -> const document::Change* {
+        const auto found = std::ranges::find(
+            change.differences, key, [](const auto& difference) { return difference.parts.key; });
+        return found == change.differences.end() ? nullptr : &found->parts;
+    };
+    const auto* const protocol = parts_of(std::string("kafka.config.") + document::kProtocolKey);
+    if (protocol == nullptr) {
+        return {};
+    }
+    // Without that key, brokers use the protocol of their own version.
+    const auto* const present =
+        protocol->before == "(default)" ? parts_of("kafka.version") : protocol;
+    return present != nullptr && document::is_older_minor(present->before, protocol->after)
+               ? "Kafka cannot be downgraded to an older minor version afterwards."
+               : "";
 }
 
 }  // namespace ballast::coordinator

@@ -1,6 +1,8 @@
 // The confirmations that every change of the cluster configuration needs, however it arrives. Pure.
 #pragma once
 
+#include <string>
+
 #include "common/base/result.hpp"
 #include "coordinator/plan/document_change.hpp"
 
@@ -20,5 +22,8 @@ struct Confirmations {
 // Errors: refused, with one of the codes above. The message lists the differences concerned; the
 // caller adds how to confirm the first two.
 Result<void> check_confirmed(const DocumentChange& change, Confirmations given);
+
+// Says in one sentence what cannot be undone. It is empty if everything can.
+std::string irreversible_step(const DocumentChange& change);
 
 }  // namespace ballast::coordinator

@@ -6,9 +6,11 @@
 #include <array>
 #include <set>
 
+#include "common/base/setting_value.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/document/brokers_listeners.hpp"
+#include "common/document/config_conflicts.hpp"
 #include "common/document/config_review.hpp"
 #include "common/document/config_values.hpp"
 #include "common/document/listener_pairs.hpp"
@@ -230,19 +232,57 @@ std::string why_drift_hides(const SettingVerdict& verdict) {
             : "Put that value or a new one in the cluster configuration under that name");
 }
 
-// Kafka creates the index of tiered storage without a size limit of its own.
-void warn_of_limited_index(DocumentChange& change, const document::Document& to,
-                           const ClusterView& view) {
-    const auto topics = view.kafka.partitions.topics();
-    const bool is_tiered =
-        to.kafka.config.contains("remote.log.storage.system.enable") ||
-        std::ranges::count(topics, kafka::kRemoteLogMetadata, &TopicEntry::name) > 0;
+constexpr const char* kTieringSwitch = "remote.log.storage.system.enable";
+constexpr const char* kIndexManagerKey = "remote.log.metadata.manager.class.name";
+constexpr const char* kKafkasIndexManager =
+    "org.apache.kafka.server.log.remote.metadata.storage.TopicBasedRemoteLogMetadataManager";
+
+std::string_view tiering_setting(const document::Document& document, const std::string& key,
+                                 std::string_view otherwise = "") {
+    const auto found = document.kafka.config.find(key);
+    return found == document.kafka.config.end() ? otherwise : trim(found->second);
+}
+
+// A value that only the brokers can resolve may be true.
+bool may_be_tiered(const document::Document& document) {
+    return canonical_setting(tiering_setting(document, kTieringSwitch, "false")) != "false";
+}
+
+bool moves_remote_store(const std::string& key, const document::Document& from,
+                        const document::Document& to) {
+    const auto prefix = document::remote_store_prefix(from.kafka);
+    if (key == document::kRemoteStorePrefixKey) {
+        return prefix != document::remote_store_prefix(to.kafka);
+    }
+    const std::string_view unset = key == kIndexManagerKey ? kKafkasIndexManager : "";
+    return (key == kIndexManagerKey || key == "remote.log.storage.manager.class.name" ||
+            (key.starts_with(prefix) && guard::names_remote_place(key.substr(prefix.size())))) &&
+           tiering_setting(from, key, unset) != tiering_setting(to, key, unset);
+}
+
+// Marks the differences that move the remote store or its index as losses, and explains those that
+// let the index expire.
+void judge_remote_store(DocumentChange& change, const document::Document& from,
+                        const document::Document& to, const ClusterView& view) {
+    constexpr std::string_view kSection = "kafka.config.";
+    const bool has_index = to.kafka.config.contains(kTieringSwitch) ||
+                           std::ranges::count(view.kafka.partitions.topics(),
+                                              kafka::kRemoteLogMetadata, &TopicEntry::name) > 0;
     for (auto& difference : change.differences) {
-        const auto& [key, before, after] = difference.parts;
-        if (is_tiered && difference.may_lose &&
-            (key.ends_with("remote.log.metadata.topic.retention.ms") ||
-             (is_about(difference, "log.retention.bytes") &&
-              parse_integer(after).value_or(-1) >= 0))) {
+        if (!difference.parts.key.starts_with(kSection)) {
+            continue;
+        }
+        const auto key = difference.parts.key.substr(kSection.size());
+        if (may_be_tiered(from) && moves_remote_store(key, from, to)) {
+            difference.may_lose = true;
+            difference.what +=
+                " (records in tiered storage are lost unless the new place has all their segments "
+                "and their index; going back then loses those that were uploaded since)";
+        } else if (has_index && difference.may_lose &&
+                   (key.ends_with("remote.log.metadata.topic.retention.ms") ||
+                    (key == "log.retention.bytes" &&
+                     parse_integer(difference.parts.after).value_or(-1) >= 0))) {
+            // Kafka creates the index without a size limit of its own.
             difference.what += fmt::format(
                 " (records in tiered storage are lost if that limit applies to their index; exempt "
                 "it with `ballast topic alter {} --config retention.ms=-1 --config "
@@ -357,7 +397,7 @@ DocumentChange compare_documents(const document::Document& from, const document:
             change.refused.push_back(*std::move(blocker));
         }
     }
-    warn_of_limited_index(change, to, view);
+    judge_remote_store(change, from, to, view);
     if (to.security.shares_listener_settings && !from.security.shares_listener_settings &&
         needs_shared_listener_settings(from)) {
         change.warnings.emplace_back(

@@ -44,6 +44,18 @@ bool opens_a_listener(const Document& from, const Document& to) {
     });
 }
 
+bool exposes_passwords(const Listener& listener) {
+    return !listener.tls && accepts(listener, "plain");
+}
+
+bool begins_to_expose_passwords(const Document& from, const Document& to) {
+    return std::ranges::any_of(to.kafka.listeners, [&](const Listener& now) {
+        const auto old = std::ranges::find(from.kafka.listeners, now.name, &Listener::name);
+        return exposes_passwords(now) &&
+               (old == from.kafka.listeners.end() || !exposes_passwords(*old));
+    });
+}
+
 // mTLS listeners of both whose certificates get their principals by other rules.
 std::vector<std::string> remapped_listeners(const Document& from, const Document& to) {
     std::vector<std::string> names;
@@ -114,7 +126,8 @@ std::vector<std::string> truststore_notes(const Document& from, const Document& 
 }
 
 bool is_less_secure(std::string_view key, const Document& from, const Document& to) {
-    return (key == "kafka.listeners" && opens_a_listener(from, to)) ||
+    return (key == "kafka.listeners" &&
+            (opens_a_listener(from, to) || begins_to_expose_passwords(from, to))) ||
            (key == "tls.replication" && !to.security.replication_tls) ||
            (key == "metrics.web" && to.metrics.web.empty()) ||
            (key == "tls.zookeeper" && !to.security.zookeeper_tls) ||

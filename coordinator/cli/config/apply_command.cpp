@@ -14,15 +14,14 @@
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/config/apply_options.hpp"
 #include "coordinator/cli/config/declaration_apply.hpp"
+#include "coordinator/cli/config/diff_page.hpp"
 #include "coordinator/cli/config/document_edit.hpp"
-#include "coordinator/cli/config/principal_notes.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/operations/operation_exit_codes.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
-#include "coordinator/cli/output/table.hpp"
 #include "coordinator/cli/scaling/scale_command.hpp"
 #include "coordinator/host/client/document_file.hpp"
 #include "coordinator/plan/revision_text.hpp"
@@ -74,56 +73,6 @@ Result<NumberedDocument> wanted_document(const DocumentChoice& choice, const Clu
     }
     wanted.of = choice.against != 0 ? choice.against : wanted.of;
     return wanted;
-}
-
-std::string consequences(const Json::Value& change) {
-    std::vector<std::string> listeners;
-    for (const auto& name : change["cuts_off"]) {
-        listeners.push_back(name.asString());
-    }
-    return fmt::format(
-        "{}{}{}", change["may_lose_records"].asBool() ? "  (records may be lost)" : "",
-        change["less_secure"].asBool() ? "  (less secure)" : "",
-        listeners.empty()
-            ? ""
-            : fmt::format(
-                  "  (clients of listener {} will be disconnected until they use its new settings)",
-                  join(listeners, ", ")));
-}
-
-std::string diff_page(const Json::Value& diff, const Terminal& terminal) {
-    const auto planned = declaration_lines(diff["declarations"], true);
-    if (diff["changes"].empty()) {
-        return (comparison_code(diff["declarations"]) == kExitDone ? "no changes\n" : "") + planned;
-    }
-    Table table({{"CHANGE"}, {"RESTARTS"}});
-    for (const auto& change : diff["changes"]) {
-        const auto restarts = change["restarts"].asString();
-        table.add({{change["what"].asString() + consequences(change)},
-                   {restarts == "kafka"        ? "brokers"
-                    : restarts == "zookeeper"  ? "ZooKeeper servers"
-                    : restarts == "controller" ? "controllers"
-                    : restarts == "all"        ? "all nodes"
-                    : restarts == "none"       ? "none"
-                                               : "refused"}});
-    }
-    auto page = table.render(terminal);
-    if (!diff["steps"].empty()) {
-        page += fmt::format("the change takes {} steps, each with a rolling restart:\n",
-                            diff["steps"].size());
-    }
-    for (Json::ArrayIndex i = 0; i < diff["steps"].size(); ++i) {
-        page += fmt::format("  {}. {}\n", i + 1, diff["steps"][i].asString());
-    }
-    for (const auto& [member, label] : {std::pair{"notes", "note"},
-                                        {"warnings", "warning"},
-                                        {"not_installed", "not installed"},
-                                        {"refused", "refused"}}) {
-        for (const auto& line : diff[member]) {
-            page += fmt::format("{}: {}\n", label, line.asString());
-        }
-    }
-    return page + planned;
 }
 
 // Puts the coordinator's finding into words. Empty if the configuration overwrites no newer change.
@@ -182,7 +131,6 @@ Result<Question> ask_what_differs(const DocumentChoice& document, const ClusterC
         TRY(question.diff, compare());
     }
     question.stale = check_base(document, question.diff, wanted.of, present.of);
-    add_principal_notes(question.diff, present.document, wanted.document, choice);
     question.changes_nodes = !question.diff["changes"].empty();
     question.adds_authorizer =
         !present.document.authorization.is_on && wanted.document.authorization.is_on;
@@ -398,6 +346,13 @@ int run_apply(const ApplyOptions& options, const ClusterChoice& choice, Terminal
                                        "install it for the nodes listed above",
                                        {}});
     }
+    if (!question->diff["client_errors"].empty() && !options.allow_client_errors) {
+        return report_error(terminal,
+                            {ErrorKind::refused,
+                             "nothing was changed: this change cuts off the clients listed above; "
+                             "if that is intended, add --allow-client-errors",
+                             "CLIENT_ERRORS"});
+    }
     if (options.dry_run) {
         return kExitDone;
     }
@@ -435,6 +390,14 @@ int run_apply(const ApplyOptions& options, const ClusterChoice& choice, Terminal
         return report_error(terminal, confirmed.error());
     }
     auto request = question->document;
+    if (const auto effect = question->diff["irreversible"].asString(); !effect.empty()) {
+        if (const auto accepted =
+                confirm_irreversible(effect, options.confirm.yes || options.is_final, terminal);
+            !accepted) {
+            return report_error(terminal, accepted.error());
+        }
+        request["accept_irreversible"] = true;
+    }
     request["accept_loss"] = confirmed->loss;
     if (confirmed->less_security) {  // an older coordinator does not know it
         request["accept_less_security"] = true;

@@ -32,6 +32,7 @@ struct ApplyOptions {
     bool dry_run = false;
     ConfirmFlags confirm = {};
     Waiting waiting = {};
+    bool is_final = false;  // The caller has had it confirmed that the change cannot be undone.
 };
 
 // Reads the options that every command has which applies a configuration.

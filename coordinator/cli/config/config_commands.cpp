@@ -8,6 +8,7 @@
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/errors.hpp"
+#include "coordinator/cli/output/exit_codes.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -93,9 +94,11 @@ int run_config_validate(const Reader& read, const ClusterChoice& /*choice*/, Ter
     if (!checked) {
         return report_error(terminal, checked.error());
     }
+    bool is_complete = true;
     if (checked->document) {
         checked->problems = checked->refused_declarations;
         if (const auto looked = check_metrics_files(*checked); !looked) {
+            is_complete = false;
             checked->warnings.push_back({.file = checked->file,
                                          .key = "metrics",
                                          .message = "the metrics rule files were not checked",
@@ -109,15 +112,16 @@ int run_config_validate(const Reader& read, const ClusterChoice& /*choice*/, Ter
         }
     }
     const bool valid = checked->problems.empty();
+    const int code = !valid ? kExitNo : is_complete ? kExitDone : kExitUnreachable;
     if (read.output() != OutputFormat::text) {
         print(terminal, read.output(), validation(*checked));
-        return valid ? 0 : 1;
+        return code;
     }
     print_findings(terminal, *checked);
-    if (valid) {
+    if (code == kExitDone) {
         terminal.write(summary(checked->file, *checked->document));
     }
-    return valid ? 0 : 1;
+    return code;
 }
 
 int run_config_render(const Reader& read, const ClusterChoice& /*choice*/, Terminal& terminal) {
@@ -163,7 +167,8 @@ CommandSpec config_validate_spec() {
             .options = {document_file(), output({"text", "json", "yaml"})},
             .examples = {{"ballast config validate cluster.yaml", ""}},
             .exit_codes = {{0, "the configuration is valid"},
-                           {1, "the configuration is invalid or cannot be read"}},
+                           {1, "the configuration is invalid or cannot be read"},
+                           {3, "the metrics rule files could not be checked"}},
             .ignores_context = true};
 }
 

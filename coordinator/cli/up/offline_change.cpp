@@ -69,7 +69,8 @@ Result<void> confirm_offline_change(const coordinator::DocumentChange& change, C
                                     Terminal& terminal) {
     auto confirmed = confirm_change(change.may_lose(), change.is_less_secure(), flags, terminal);
     if (confirmed) {
-        return {};
+        const auto effect = coordinator::irreversible_step(change);
+        return effect.empty() ? Result<void>() : confirm_irreversible(effect, flags.yes, terminal);
     }
     auto error = std::move(confirmed).error();
     for (const auto& difference : change.differences) {

@@ -9,13 +9,16 @@
 #include "common/document/protocol_version.hpp"
 #include "coordinator/agents/setting_rules.hpp"
 #include "coordinator/guard/effect.hpp"
+#include "coordinator/operations/client_check.hpp"
 #include "coordinator/operations/next_document.hpp"
 #include "coordinator/plan/change_gate.hpp"
 #include "coordinator/plan/controller_switch.hpp"
 #include "coordinator/plan/document_steps.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/revision_text.hpp"
+#include "coordinator/plan/security_change.hpp"
 #include "coordinator/plan/stray_rules.hpp"
+#include "coordinator/reconcile/gate/cluster_review.hpp"
 #include "coordinator/reconcile/gate/staged_gate.hpp"
 #include "coordinator/reconcile/gate/version_change.hpp"
 #include "coordinator/upkeep/settings_repair.hpp"
@@ -46,8 +49,23 @@ using document::Document;
 constexpr ByRole<const char*> kSections{
     .kafka = "kafka", .zookeeper = "zookeeper", .controller = "controllers"};
 
-Gated<Document> read_wanted(const std::string& text, const Document& present) {
+// A rollback returns to settings that the cluster has accepted before, and the chart's have been
+// reviewed as a whole. So what is refused only as a new setting does not stop them.
+Document with_settings_of(const std::string& text, Document present) {
+    if (const auto written = document::read_accepted(text, "")) {
+        present.kafka.config = written->kafka.config;
+        present.zookeeper.config = written->zookeeper.config;
+    }
+    return present;
+}
+
+Gated<document::Reading> read_wanted(const std::string& text, const Document& present,
+                                     Asker asker = Asker::person) {
     auto reading = document::read(text, "document", &present);
+    if (!reading && asker == Asker::cluster) {
+        const auto accepted = with_settings_of(text, present);
+        reading = document::read(text, "document", &accepted);
+    }
     if (!reading || !reading->document.declared.empty()) {
         return refused({ErrorKind::invalid,
                         reading ? "topics, users, acls and quotas are not part of a revision; "
@@ -58,7 +76,9 @@ Gated<Document> read_wanted(const std::string& text, const Document& present) {
     if (reading->document.name.empty()) {
         reading->document.name = present.name;
     }
-    return at_rest(present, document::with_protocol_kept(present, std::move(reading->document)));
+    reading->document =
+        at_rest(present, document::with_protocol_kept(present, std::move(reading->document)));
+    return *std::move(reading);
 }
 
 // Adds the dynamic settings that an unfinished change has left, unless `wanted` replaces them
@@ -194,6 +214,27 @@ std::optional<OlderBase> find_older_base(const std::vector<Revision>& revisions,
                                   : overwritten_since(revisions, base, reviewed.wanted)};
 }
 
+Gated<void> check_lasting_effects(const ReviewedChange& reviewed, const OperationRequest& request) {
+    if (!request.parent.empty()) {
+        return {};  // The consent to an operation covers its stages.
+    }
+    if (!reviewed.client_errors.empty() && !request.work.options.allow_client_errors) {
+        return refused({ErrorKind::refused,
+                        "this change cuts off clients (" + join(reviewed.client_errors, "; ") +
+                            "); set /allow_client_errors to true to confirm it",
+                        kClientErrors});
+    }
+    if (auto effect = irreversible_step(reviewed.change);
+        !effect.empty() && !request.accepts_irreversible) {
+        effect.pop_back();
+        return refused({ErrorKind::refused,
+                        "this change cannot be undone (" + effect +
+                            "); set /accept_irreversible to true to confirm it",
+                        "IRREVERSIBLE"});
+    }
+    return {};
+}
+
 std::unexpected<Refusal> refuse_while_running(const ReviewedChange& reviewed) {
     auto blockers = reviewed.change.refused;
     for (auto& blocker : blockers) {
@@ -222,7 +263,8 @@ net::awaitable<Gated<ReviewedChange>> review_change(GateParts& parts, std::strin
         co_return refused(present.error());
     }
     CO_TRY_VOID(check_against(revisions, against, *present));
-    CO_TRY(auto wanted, read_wanted(text, *present));
+    CO_TRY(auto reading, read_wanted(text, *present, asker));
+    auto& wanted = reading.document;
     if (asker == Asker::cluster) {
         keep_ignored_listener_settings(text, *present, wanted);
     }
@@ -237,7 +279,19 @@ net::awaitable<Gated<ReviewedChange>> review_change(GateParts& parts, std::strin
         }
         judge_super_users(change, *present, wanted, history);
     }
-    ReviewedChange reviewed{.present = *present, .wanted = wanted, .change = std::move(change)};
+    co_await judge_eligible_leaders(parts, change);
+    std::ranges::move(co_await find_cluster_conflicts(parts, *present, wanted),
+                      std::back_inserter(change.refused));
+    ReviewedChange reviewed{.present = *present,
+                            .wanted = wanted,
+                            .change = std::move(change),
+                            .warnings = std::move(reading.warnings)};
+    if (reviewed.change.refused.empty()) {
+        reviewed.client_errors = co_await find_clients_cut_off(parts, *present, wanted);
+        std::ranges::move(
+            co_await find_clients_of_listeners(parts, cut_off_listeners(*present, wanted)),
+            std::back_inserter(reviewed.client_errors));
+    }
     if (revisions) {
         reviewed.base = find_older_base(*revisions, base, reviewed);
     }
@@ -293,7 +347,7 @@ net::awaitable<Gated<OperationRequest>> settle_document(GateParts& parts, Operat
     auto& work = request.work;
     CO_TRY(const auto reviewed,
            co_await review_change(parts, work.document.text, work.document.against, asker));
-    const auto& [present, wanted, change, base, scaled] = reviewed;
+    const auto& [present, wanted, change, base, scaled, warnings, client_errors] = reviewed;
     if (const auto stale = base ? why_stale(base->revision, base->overwritten) : "";
         !stale.empty() && work.document.against == 0) {
         co_return refused({ErrorKind::refused,
@@ -327,6 +381,12 @@ net::awaitable<Gated<OperationRequest>> settle_document(GateParts& parts, Operat
         co_return refused(
             {ErrorKind::refused, join(check.refusals, "; "), "VERSION_REFUSES_CONFIG"});
     }
+    if (asker == Asker::person && present.kafka.version != wanted.kafka.version) {
+        if (const auto missing = co_await find_missing_installations(parts, wanted.kafka.version);
+            !missing.empty()) {
+            co_return refused({ErrorKind::refused, join(missing, "; "), "KAFKA_MISSING"});
+        }
+    }
     if (change.nodes.empty()) {
         co_return refused(
             {ErrorKind::refused, "the cluster already uses this configuration", "NOTHING_TO_DO"});
@@ -337,6 +397,7 @@ net::awaitable<Gated<OperationRequest>> settle_document(GateParts& parts, Operat
         co_return refused(may.error());
     }
     CO_TRY_VOID(check_consent(change, work));
+    CO_TRY_VOID(check_lasting_effects(reviewed, request));
     take_settings(change, request);
     auto steps = plan_documents(present, wanted, *parts.view(), parts.operations.book());
     if (steps.size() == 1) {

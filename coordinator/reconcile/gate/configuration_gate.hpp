@@ -19,6 +19,8 @@ struct ReviewedChange {
     DocumentChange change;
     std::optional<OlderBase> base = {};
     std::optional<Role> scaled = {};  // This is set if only the number of its nodes changes.
+    std::vector<document::Problem> warnings = {};  // of the validation of `wanted`
+    std::vector<std::string> client_errors = {};   // Each names clients that would be cut off.
 };
 
 // Refuses an invalid text, and an `against` other than 0 that is not the current revision.

@@ -125,5 +125,39 @@ TEST_F(StrayRoutes, ARollbackThatWeakensSecurityNeedsItsOwnConfirmation) {
     EXPECT_EQ(api.order(rollback, R"({"accept_less_security":true})").status, 201);
 }
 
+TEST_F(StrayRoutes, ARollbackMayReturnToASettingThatIsRefusedWhenItIsNew) {
+    const auto corrected = with("queued.max.requests", "601");
+    const auto misspelled = with("queued.max.request", "601");
+    EXPECT_EQ(code_of(apply(misspelled)), "INVALID_DOCUMENT");
+    api.document = misspelled;
+    EXPECT_THAT(diff(misspelled)["validation_warnings"][0].asString(), HasSubstr("did you mean"));
+    ASSERT_EQ(apply(corrected).status, 201);
+    last().state = OperationState::done;
+    api.document = corrected;
+    EXPECT_EQ(api.order("/v1/operations/apply-1/rollback", "").status, 201);
+}
+
+TEST_F(StrayRoutes, AreNamedInThePreviewWithTheOtherNodesThatRestart) {
+    let_stray("kafka-1", "queued.max.requests", "601");
+    auto wanted = api.document;
+    wanted.zookeeper.config["maxClientCnxns"] = "9";
+    const auto answer = diff(wanted);
+    EXPECT_THAT(
+        JsonView(answer).strings("restarted_nodes").value(),
+        ::testing::UnorderedElementsAre("kafka-1", "zookeeper-1", "zookeeper-2", "zookeeper-3"));
+}
+
+TEST_F(StrayRoutes, ARaisedProtocolNeedsItsConfirmation) {
+    api.document = with("inter.broker.protocol.version", "3.8");
+    const auto raised = with("inter.broker.protocol.version", "3.9");
+    EXPECT_THAT(diff(raised)["irreversible"].asString(), HasSubstr("cannot be downgraded"));
+    EXPECT_EQ(code_of(apply(raised, true)), "IRREVERSIBLE");
+    Json::Value body;
+    body["kind"] = "apply";
+    body["document"] = document::to_yaml(raised);
+    body["accept_irreversible"] = true;
+    EXPECT_EQ(api.order("/v1/operations", to_json(body)).status, 201);
+}
+
 }  // namespace
 }  // namespace ballast::coordinator::test

@@ -40,6 +40,72 @@ TEST(ChangeGate, NeedsAConfirmationForEachRiskAndNamesItsKeys) {
     EXPECT_TRUE(check_confirmed(doubly_risky_change(), {.loss = true, .less_security = true}));
 }
 
+DocumentChange change_of_setting(document::Document from, const std::string& key,
+                                 const std::string& value) {
+    auto to = from;
+    to.kafka.config[key] = value;
+    return compare_documents(from, to, {});
+}
+
+TEST(ChangeGate, AMoveOfTheRemoteStoreAndItsRevertCanLoseRecords) {
+    document::Document tiered;
+    tiered.kafka.config["remote.log.storage.system.enable"] = " True";
+    for (const char* key :
+         {"remote.log.storage.manager.class.name", "remote.log.metadata.manager.class.name",
+          "remote.log.storage.manager.impl.prefix", "rsm.config.dir", "rsm.config.key.prefix",
+          "rsm.config.storage.root", "rsm.config.storage.backend.class",
+          "rsm.config.storage.s3.bucket.name", "rsm.config.storage.s3.endpoint.url",
+          "rsm.config.storage.azure.container.name", "rsm.config.storage.azure.account.name",
+          "rsm.config.bucketName"}) {
+        auto moved = tiered;
+        moved.kafka.config[key] = "other";
+        EXPECT_TRUE(compare_documents(tiered, moved, {}).may_lose()) << key;
+        EXPECT_TRUE(compare_documents(moved, tiered, {}).may_lose()) << key;
+        EXPECT_FALSE(compare_documents({}, moved, {}).may_lose()) << key << " with a first use";
+    }
+    for (const char* key :
+         {"rsm.config.chunk.size", "rsm.config.key.prefix.mask",
+          "rsm.config.fetch.chunk.cache.path", "rsm.config.storage.gcs.credentials.path",
+          "rsm.config.storage.azure.account.key",
+          "rsm.config.storage.s3.path.style.access.enabled"}) {
+        EXPECT_FALSE(change_of_setting(tiered, key, "other").may_lose()) << key;
+    }
+    EXPECT_FALSE(change_of_setting(tiered, "remote.log.storage.manager.impl.prefix", "rsm.config.")
+                     .may_lose());
+}
+
+TEST(ChangeGate, FewerDeliveriesToShareGroupsCanLoseRecords) {
+    EXPECT_TRUE(change_of_setting({}, "group.share.delivery.count.limit", "4").may_lose());
+    EXPECT_FALSE(change_of_setting({}, "group.share.delivery.count.limit", "6").may_lose());
+}
+
+TEST(ChangeGate, PasswordsInPlaintextWeakenSecurityOnce) {
+    document::Document plain;
+    plain.kafka.listeners = {{.name = "login", .port = 9095, .authentication = "plain"}};
+    EXPECT_TRUE(compare_documents({}, plain, {}).is_less_secure());
+    auto moved = plain;
+    moved.kafka.listeners[0].port = 9096;
+    EXPECT_FALSE(compare_documents(plain, moved, {}).is_less_secure());
+}
+
+TEST(ChangeGate, OnlyARaisedProtocolIsIrreversible) {
+    const auto with = [](const char* version, const std::string& protocol) {
+        document::Document document;
+        document.kafka.version = version;
+        if (!protocol.empty()) {
+            document.kafka.config["inter.broker.protocol.version"] = protocol;
+        }
+        return document;
+    };
+    const auto is_final = [](const document::Document& from, const document::Document& to) {
+        return !irreversible_step(compare_documents(from, to, {})).empty();
+    };
+    EXPECT_TRUE(is_final(with("3.9.2", "3.8"), with("3.9.2", "3.9-IV0")));
+    EXPECT_TRUE(is_final(with("3.8.1", ""), with("3.9.2", "3.9")));
+    EXPECT_FALSE(is_final(with("3.8.1", ""), with("3.9.2", "3.8")));
+    EXPECT_FALSE(is_final(with("3.9.2", ""), with("3.9.2", "3.9")));
+}
+
 TEST(SuperUsers, NeedAConsentOnlyIfTheyMayHaveBeenRemoved) {
     using document::Document;
     const auto with = [](std::vector<std::string> users) {

@@ -2,6 +2,7 @@ import type { ClusterDocument, Diff, Operation, Revisions } from "api";
 import type { VNode } from "preact";
 import { Action, type Change } from "../parts/action";
 import { member, post, useResource } from "../parts/api";
+import type { Field } from "../parts/form";
 import { Loaded, Notes, Section, Steps, time } from "../parts/layout";
 import { Table } from "../parts/table";
 import { REASON, starter, watch } from "../plans/start";
@@ -12,17 +13,21 @@ const RESTARTS = {
   kafka: "brokers restart",
   zookeeper: "ZooKeeper servers restart",
   controller: "controllers restart",
+  both: "brokers and controllers restart",
   all: "all nodes restart",
 };
 
+const ALLOW_ERRORS: Field = { name: "allow", label: "Continue even if clients fail", type: "checkbox" };
+
 const edit = ({ text, number: against }: ClusterDocument): Change => ({
   label: "Change configuration",
-  fields: [{ name: "document", label: "cluster.yaml", rows: 16, initial: text, required: true }, REASON],
-  preview: async ({ document = "", reason }) => {
+  fields: [{ name: "document", label: "cluster.yaml", rows: 16, initial: text, required: true }, ALLOW_ERRORS, REASON],
+  preview: async ({ document = "", allow, reason }) => {
     const diff = await post<Diff>("/v1/diff", { document, against });
-    const { changes, refused, nodes, notes = [], steps = [], warnings = [] } = diff;
+    const { changes, refused, notes = [], steps = [], warnings = [], restarted_nodes: restarted = [] } = diff;
+    const { client_errors: cutOff = [], irreversible } = diff;
     const loses = changes.some((change) => change.may_lose_records);
-    const restarts = changes.some((change) => change.restarts && change.restarts !== "none");
+    const restarts = `${plural(restarted.length, "node")} will restart, a few at a time: ${restarted.join(", ")}.`;
     return {
       summary: (
         <>
@@ -30,15 +35,18 @@ const edit = ({ text, number: against }: ClusterDocument): Change => ({
             rows={changes}
             columns={[
               ["Change", (change) => change.what],
-              ["Effect", (change) => RESTARTS[change.restarts]],
+              ["Effect", (change) => RESTARTS[change.restarts_controllers ? "both" : change.restarts]],
             ]}
           />
           <Steps of={steps} />
-          <Notes of={[...notes, restarts && `${plural(nodes.length, "node")} will restart, a few at a time.`]} />
+          <Notes of={[...notes, restarted.length > 0 && restarts]} />
         </>
       ),
       warnings: [
+        ...(diff.validation_warnings ?? []),
         ...warnings,
+        ...(allow ? cutOff : []),
+        irreversible,
         loses && "This change can cause records to be lost.",
         ...changes.flatMap(({ cuts_off = [] }) =>
           cuts_off.map((listener) => `Clients of ${listener} will be disconnected until they are reconfigured.`),
@@ -46,6 +54,8 @@ const edit = ({ text, number: against }: ClusterDocument): Change => ({
       ],
       refusals: [
         ...refused,
+        ...(diff.not_installed ?? []),
+        ...(allow ? [] : cutOff.map((line) => `${line} (or select "${ALLOW_ERRORS.label}")`)),
         ...changes
           .filter((change) => change.less_secure)
           .map(
@@ -53,8 +63,16 @@ const edit = ({ text, number: against }: ClusterDocument): Change => ({
           ),
         ...(changes.length ? [] : ["there are no changes"]),
       ],
-      mustType: loses ? "yes" : undefined,
-      run: starter({ kind: "apply", document, against, accept_loss: loses, reason }),
+      mustType: loses || irreversible ? "yes" : undefined,
+      run: starter({
+        kind: "apply",
+        document,
+        against,
+        accept_loss: loses,
+        accept_irreversible: Boolean(irreversible),
+        allow_client_errors: Boolean(allow),
+        reason,
+      }),
     };
   },
 });

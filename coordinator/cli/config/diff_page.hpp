@@ -1,0 +1,15 @@
+// The text of `ballast diff`, which `ballast apply` prints too.
+#pragma once
+
+#include <json/forwards.h>
+
+#include <string>
+
+#include "coordinator/cli/output/terminal.hpp"
+
+namespace ballast::cli {
+
+// `diff` is the answer of POST /v1/diff, with the preview of the declarations.
+std::string diff_page(const Json::Value& diff, const Terminal& terminal);
+
+}  // namespace ballast::cli

@@ -1,0 +1,32 @@
+// Reviews a change of the cluster configuration against facts that only the running cluster has.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "coordinator/plan/document_change.hpp"
+#include "coordinator/reconcile/gate/gate.hpp"
+
+namespace ballast::coordinator {
+
+// The new settings that contradict the cluster's topics or directories. A fact that cannot be read
+// refuses nothing, because the change may be what brings the brokers back.
+boost::asio::awaitable<std::vector<Blocker>> find_cluster_conflicts(GateParts& parts,
+                                                                    document::Document from,
+                                                                    document::Document to);
+
+// Kafka clears all eligible leader replicas when the cluster's min.insync.replicas changes. While
+// partitions are offline, that makes the difference a loss.
+boost::asio::awaitable<void> judge_eligible_leaders(GateParts& parts, DocumentChange& change);
+
+// One sentence for each of these listeners that has clients now. Only clients that name their
+// library count, which tells them from health checks. The search ends at a silent broker.
+boost::asio::awaitable<std::vector<std::string>> find_clients_of_listeners(
+    GateParts& parts, std::vector<std::string> listeners);
+
+// As principal_notes(). It asks a broker only if principals can change.
+boost::asio::awaitable<std::vector<std::string>> find_principal_notes(GateParts& parts,
+                                                                      document::Document from,
+                                                                      document::Document to);
+
+}  // namespace ballast::coordinator
