@@ -414,9 +414,10 @@ void Coordinator::attend_to_platform() {
              .start_anew = [this](const std::string& why) { end(0, why); },
              .begin =
                  [this](OperationRequest wanted) { return begin_for_chart(std::move(wanted)); },
-             .scale = [this](
-                          Role role, int count,
-                          std::string key) { return scale_for_chart(role, count, std::move(key)); },
+             .scale =
+                 [this](Role role, int count, OperationRequest request) {
+                     return scale_for_chart(role, count, std::move(request));
+                 },
              .active = [this] { return first_unfinished(std::as_const(operations_).book()); },
              .cancel = [this](std::string id) { return cancel_for_chart(std::move(id)); },
              .offer = [this](std::string document) { return offer_to_all(std::move(document)); },
@@ -435,8 +436,8 @@ void Coordinator::attend_to_platform() {
                      return store_chart_declarations(stored_cluster(), declared, values);
                  },
              .scale_pools =
-                 [this](const document::Kafka& wanted, std::string key) {
-                     return scale_pools_for_chart(wanted, std::move(key));
+                 [this](const document::Kafka& wanted, OperationRequest request) {
+                     return scale_pools_for_chart(wanted, std::move(request));
                  }}),
         rethrow_failure);
 }

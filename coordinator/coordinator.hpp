@@ -112,9 +112,9 @@ class Coordinator {
     boost::asio::awaitable<Result<Operation>> begin_for_chart(OperationRequest wanted,
                                                               std::string body = {});
     boost::asio::awaitable<Result<Operation>> scale_for_chart(Role role, int count,
-                                                              std::string key);
+                                                              OperationRequest request);
     boost::asio::awaitable<Result<Operation>> scale_pools_for_chart(const document::Kafka& wanted,
-                                                                    std::string key);
+                                                                    OperationRequest request);
     boost::asio::awaitable<Result<Operation>> restore_vote(std::string node, std::string key);
     boost::asio::awaitable<Result<Operation>> begin_unasked(OperationRequest wanted,
                                                             std::string body = {});

@@ -13,8 +13,12 @@ namespace net = boost::asio;
 
 namespace {
 
-Json::Value chart_scale_request(Role role, int count, std::int64_t throttle) {
+Json::Value chart_scale_request(Role role, int count, std::int64_t throttle,
+                                const OperationRequest& request) {
     Json::Value body;
+    if (request.work.options.allow_unavailable) {
+        body["allow_unavailable"] = true;
+    }
     body["role"] = std::string(to_string(role));
     body["replicas"] = count;
     if (throttle > 0) {
@@ -45,17 +49,18 @@ net::awaitable<Result<Operation>> Coordinator::begin_unasked(OperationRequest wa
 }
 
 net::awaitable<Result<Operation>> Coordinator::scale_for_chart(Role role, int count,
-                                                               std::string key) {
-    return begin_for_chart({.work = {.kind = OperationKind::scale}, .key = std::move(key)},
-                           to_json(chart_scale_request(role, count, in_.chart_throttle)));
+                                                               OperationRequest request) {
+    const auto body = chart_scale_request(role, count, in_.chart_throttle, request);
+    request.work = {.kind = OperationKind::scale};
+    return begin_for_chart(std::move(request), to_json(body));
 }
 
 net::awaitable<Result<Operation>> Coordinator::scale_pools_for_chart(const document::Kafka& wanted,
-                                                                     std::string key) {
-    auto body = chart_scale_request(Role::kafka, broker_count(wanted), in_.chart_throttle);
+                                                                     OperationRequest request) {
+    auto body = chart_scale_request(Role::kafka, broker_count(wanted), in_.chart_throttle, request);
     body["pools"] = to_json_value(wanted.pools);
-    return begin_for_chart({.work = {.kind = OperationKind::scale}, .key = std::move(key)},
-                           to_json(body));
+    request.work = {.kind = OperationKind::scale};
+    return begin_for_chart(std::move(request), to_json(body));
 }
 
 net::awaitable<Result<Operation>> Coordinator::restore_vote(std::string node, std::string key) {

@@ -56,8 +56,8 @@ class Platform {
         // In the chart's name; or gives the one that the same key began. Errors: as
         // POST /v1/operations has them.
         std::function<boost::asio::awaitable<Result<Operation>>(OperationRequest)> begin;
-        // The same for a scale operation.
-        std::function<boost::asio::awaitable<Result<Operation>>(Role, int count, std::string key)>
+        // The same for a scale operation. The request has only the key and the consents.
+        std::function<boost::asio::awaitable<Result<Operation>>(Role, int count, OperationRequest)>
             scale;
         std::function<const Operation*()> active;  // the oldest unfinished one; null if none
         std::function<boost::asio::awaitable<void>(std::string operation)> cancel;
@@ -76,7 +76,7 @@ class Platform {
             {};
         // As `scale`, for the brokers of all pools.
         std::function<boost::asio::awaitable<Result<Operation>>(const document::Kafka&,
-                                                                std::string key)>
+                                                                OperationRequest)>
             scale_pools = {};
     };
     // For as long as the event loop runs.

@@ -15,13 +15,27 @@ source "$here/release.sh"
 source "$here/quorum_recovery.sh"
 newest=4.4.0
 values=(--values "$here/cluster_test.yaml" --set kafka.version="$newest" --set authorization.allowEveryoneIfNoAclFound=true)
-steps=(combined repair recover_quorum dedicated no_way_back encrypted plaintext)
+steps=(combined confirmed repair recover_quorum dedicated no_way_back encrypted plaintext)
 repeats=(plaintext)
 pods=4
 
 combined() {
   check "three combined nodes are installed" helm_waits install
   check "and are healthy" settled
+}
+
+# The second values have a code, which a rollback to them must not bring back into force.
+confirmed() {
+  local shorter=(--set 'kafka.config.log\.cleaner\.delete\.retention\.ms=60000') revision
+  check "values that can lose records are refused with a code" refused_codes "${shorter[@]}"
+  check "with that code, they apply" helm_waits upgrade "${shorter[@]}" "$(cat "$work/said")"
+  check "and the brokers have them" broker_has log.cleaner.delete.retention.ms 60000
+  revision=$(in_node helm status demo | sed -n 's/^REVISION: //p')
+  check "the safer first values need no code" helm_waits upgrade
+  in_node helm rollback demo "$revision" --no-hooks >/dev/null
+  check "a rollback to the code is refused" health_tells 'confirmChange: [loss@'
+  check "and changes nothing" broker_has log.cleaner.delete.retention.ms 86400000
+  check "the first values apply again" helm_waits upgrade
 }
 
 # Two nodes are down, so there is no quorum. The third still runs, but could not start again.
@@ -44,9 +58,12 @@ check_role() { # BROKER
 }
 
 dedicated() {
+  local code
   check "the command names the chart's value" fails_with 'set controllers.replicas' ballast scale controllers 3
+  check "leaving combined mode is refused with a code" refused_codes --set controllers.replicas=3
+  code=$(cat "$work/said")
   start_clients --rate 60
-  check "helm upgrade moves the quorum" helm_waits upgrade --set controllers.replicas=3
+  check "with it, helm upgrade moves the quorum" helm_waits upgrade --set controllers.replicas=3 "$code"
   check "and has waited for that" prints '^scale-.*DONE' ballast operations list
   check "the cluster is healthy" settled
   check "no record failed" clients_noticed_nothing
@@ -88,7 +105,7 @@ encrypted() {
 plaintext() {
   start_clients --rate 60
   check "helm upgrade alone does not turn TLS off" fails_with 'weakens security' helm_waits upgrade --set controllers.replicas=3
-  check "the command that it names does" ballast apply /cluster/cluster.yaml --allow-less-security --wait
+  check "an operator in the coordinator's pod does" ballast apply /cluster/cluster.yaml --allow-less-security --wait
   check_listener CONTROLLER:SASL_PLAINTEXT
   check "the release is then current" helm_waits upgrade --set controllers.replicas=3
   check "the cluster is healthy" settled

@@ -46,6 +46,13 @@ helm_waits() { # VERB [OPTION...], with the test's $values
   in_node helm "$1" demo "$chart" "${values[@]}" --wait --timeout "${HELM_TIMEOUT:-600s}" "${@:2}"
 }
 
+# refused_codes OPTION...: runs an upgrade that must be refused, and prints the option that confirms it.
+refused_codes() {
+  local said
+  said=$(fails_with 'confirmChange: \[' helm_waits upgrade "$@") || { echo "$said" >&2; return 1; }
+  grep -o -m1 'confirmChange: \[[^]]*' <<<"$said" | sed -n '1s/.*\[\(.*\)/--set=confirmChange={\1}/p' | tr -d ' '
+}
+
 # install_release_of COMMIT KAFKA, with Helm 3 as its manual said. Both versions can have the same tag, so the
 # released images are imported under another repository.
 install_release_of() {

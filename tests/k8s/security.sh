@@ -11,7 +11,7 @@ secured() {
   check "its clients are told how" ballast_says 'SASL_SSL' client-config alice
   check "a new coordinator pod has the same password" password_outlives_pod alice
   helm_demo upgrade
-  check "removing the listener is refused, because that weakens security" health_tells "because it weakens security"
+  check "removing the listener is refused, because that weakens security" health_tells "this change weakens security"
   check "an operator confirms it" ballast apply /cluster/cluster.yaml --allow-less-security --wait
 }
 

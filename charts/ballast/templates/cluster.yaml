@@ -106,6 +106,9 @@ data:
       {{ toJson $node }}
     {{- end }}
     ]}
+  {{- with .Values.confirmChange }}
+  confirm-change: {{ join "," . | quote }}
+  {{- end }}
   {{- with $deliveries }}
   deliveries: |
     {{- range $target, $user := . }}

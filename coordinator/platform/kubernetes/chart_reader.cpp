@@ -7,6 +7,7 @@
 #include "common/document/secrets.hpp"
 #include "common/net/blocking.hpp"
 #include "common/yaml/yaml.hpp"
+#include "coordinator/platform/kubernetes/config_map_journal.hpp"
 #include "coordinator/state/declarations_file.hpp"
 
 namespace ballast::coordinator {
@@ -42,8 +43,18 @@ Result<void> write_chart_declarations(const ClusterFolder& folder,
 boost::asio::awaitable<Result<bool>> ChartReader::read(const ClusterFiles& present,
                                                        boost::asio::thread_pool& disk) {
     CO_TRY(const auto chart, co_await api_.find(kConfigMaps, cluster_));
-    version_ = chart["metadata"]["resourceVersion"].asString();
-    if (auto wanted = version_ + " " + document::revision(present.document); wanted != parsed_) {
+    if (origin_.journal.empty()) {
+        CO_TRY(const auto journal, co_await api_.find(kConfigMaps, journal_of(cluster_)));
+        origin_.journal = journal["metadata"]["uid"].asString();
+    }
+    origin_.version = chart["metadata"]["resourceVersion"].asString();
+    const auto codes = chart["data"]["confirm-change"].asString();
+    origin_.codes.clear();
+    for (const auto code : split(codes, ',')) {
+        origin_.codes.emplace_back(trim(code));
+    }
+    if (auto wanted = origin_.version + " " + document::revision(present.document);
+        wanted != parsed_) {
         // Thousands of declared topics take a second.
         CO_TRY_VOID(co_await run_blocking(disk, [&] {
             const auto text = chart["data"]["cluster.yaml"].asString();

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "coordinator/model/cluster_view.hpp"
+#include "coordinator/platform/kubernetes/chart_consent.hpp"
 #include "coordinator/platform/kubernetes/cluster_files.hpp"
 #include "coordinator/platform/kubernetes/kubernetes_api.hpp"
 #include "coordinator/platform/kubernetes/user_secrets.hpp"
@@ -33,8 +34,9 @@ class ChartReader {
 
     // All as of the last read.
     const Result<ClusterFiles>& files() const { return files_; }
-    const std::string& version() const { return version_; }  // of the ConfigMap
-    const std::string& digest() const { return digest_; }    // of its cluster.yaml
+    const std::string& version() const { return origin_.version; }  // of the ConfigMap
+    const ChartOrigin& origin() const { return origin_; }
+    const std::string& digest() const { return digest_; }  // of its cluster.yaml
     // Also if the files are invalid; empty if they name none.
     const std::string& kafka_version() const { return kafka_version_; }
     const std::vector<std::string>& literal_secrets() const { return literal_secrets_; }  // keys
@@ -46,7 +48,7 @@ class ChartReader {
     ClusterFolder folder_;
     std::string parsed_;  // the version and the revision that files_ was parsed for
     Result<ClusterFiles> files_;
-    std::string version_;
+    ChartOrigin origin_;
     std::string digest_;
     std::string kafka_version_;
     std::vector<std::string> literal_secrets_;

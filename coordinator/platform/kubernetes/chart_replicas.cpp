@@ -96,7 +96,7 @@ std::vector<Role> scalable_roles(const document::Document& present,
 net::awaitable<std::vector<Notice>> ChartReplicas::look(PodKeeper& keeper,
                                                         document::Document present,
                                                         document::Document chart,
-                                                        std::string version,
+                                                        ChartOrigin origin,
                                                         const Platform::Coordinator& coordinator) {
     std::vector<Notice> notices;
     std::optional<Role> differs;
@@ -133,7 +133,7 @@ net::awaitable<std::vector<Notice>> ChartReplicas::look(PodKeeper& keeper,
         co_return notices;
     }
     if (pools_differ) {
-        co_await change_pools(present.kafka, brokers, version, coordinator);
+        co_await change_pools(present.kafka, brokers, origin, coordinator);
         if (notice_) {
             notices.push_back(*notice_);
         }
@@ -149,13 +149,18 @@ net::awaitable<std::vector<Notice>> ChartReplicas::look(PodKeeper& keeper,
     const auto change = fmt::format("{}: {} -> {}", replicas_value(*differs),
                                     splits ? 0 : replicas_of(present, *differs), wanted);
     const auto key =
-        fmt::format("{}-{}-{}", splits ? "split" : "scale", to_string(*differs), version);
-    if (auto waits = wait_for(window_, change, SystemClock().wall())) {
+        fmt::format("{}-{}-{}", splits ? "split" : "scale", to_string(*differs), origin.version);
+    const ChartConsent consent(
+        origin, coordinator.book(), OperationKind::scale, change,
+        splits && is_combined(present) ? ChartRisks{ChartRisk::irreversible} : ChartRisks{});
+    if (auto waits = wait_for(window_, change, SystemClock().wall(), &consent)) {
         notice_ = std::move(waits);
     } else if (throttle_.allows(key, SystemClock().steady())) {
-        const auto begun = co_await coordinator.scale(*differs, wanted, key);
-        notice_ = judge_wish(begun, change, SystemClock().wall());
-        if (notice_ && splits && is_splitting(present)) {
+        const auto begun =
+            co_await coordinator.scale(*differs, wanted, consent.granted({.key = key}));
+        notice_ = judge_wish(begun, change, SystemClock().wall(), consent);
+        if (notice_ && splits && is_splitting(present) &&
+            (begun || !risk_of_refusal(begun.error()))) {
             notice_->next_step =
                 fmt::format("run `ballast scale controllers {}` in the coordinator's pod", wanted);
         }
@@ -183,18 +188,20 @@ net::awaitable<std::string> ChartReplicas::find_cancel(PodKeeper& keeper,
 }
 
 net::awaitable<void> ChartReplicas::change_pools(document::Kafka present, document::Kafka wanted,
-                                                 std::string version,
+                                                 ChartOrigin origin,
                                                  const Platform::Coordinator& coordinator) {
     const SystemClock clock;
     const auto change = pool_differences(present, wanted);
-    const auto key = "scale-pools-" + version;
+    const auto key = "scale-pools-" + origin.version;
+    const ChartConsent consent(origin, coordinator.book(), OperationKind::scale, change);
     if (const auto why = why_pools_cannot_change(present, wanted); !why.empty()) {
-        notice_ = judge_wish(fail(ErrorKind::invalid, why), change, clock.wall());
+        notice_ = judge_wish(fail(ErrorKind::invalid, why), change, clock.wall(), consent);
     } else if (auto waits = wait_for(window_, change, clock.wall())) {
         waits->next_step = "to apply it now, change operations.window in your values";
         notice_ = std::move(waits);
     } else if (throttle_.allows(key, clock.steady())) {
-        notice_ = judge_wish(co_await coordinator.scale_pools(wanted, key), change, clock.wall());
+        const auto begun = co_await coordinator.scale_pools(wanted, consent.granted({.key = key}));
+        notice_ = judge_wish(begun, change, clock.wall(), consent);
     }
 }
 

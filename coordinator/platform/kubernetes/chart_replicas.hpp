@@ -24,10 +24,9 @@ class ChartReplicas {
     // Without a window, scaling can start at any time.
     explicit ChartReplicas(std::optional<TimeWindow> window) : window_(std::move(window)) {}
 
-    // Called repeatedly once the cluster is bootstrapped. `version` is that of the chart's
-    // ConfigMap. Returns what `health` should report.
+    // Called repeatedly once the cluster is bootstrapped. Returns what `health` should report.
     boost::asio::awaitable<std::vector<Notice>> look(PodKeeper& keeper, document::Document present,
-                                                     document::Document chart, std::string version,
+                                                     document::Document chart, ChartOrigin origin,
                                                      const Platform::Coordinator& coordinator);
 
     // Whether the last look found a number that the cluster does not have yet.
@@ -45,7 +44,7 @@ class ChartReplicas {
                                                     const document::Document& chart,
                                                     const OperationBook& book);
     boost::asio::awaitable<void> change_pools(document::Kafka present, document::Kafka wanted,
-                                              std::string version,
+                                              ChartOrigin origin,
                                               const Platform::Coordinator& coordinator);
     boost::asio::awaitable<void> fill_joined_brokers(PodKeeper& keeper,
                                                      const Platform::Coordinator& coordinator);

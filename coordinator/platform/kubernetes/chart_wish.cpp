@@ -6,6 +6,7 @@
 
 #include "common/base/text.hpp"
 #include "common/document/protocol_version.hpp"
+#include "coordinator/operations/client_check.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/stray_rules.hpp"
 
@@ -33,6 +34,27 @@ bool has_node_on(const ClusterView& view, const std::string& revision) {
            !view.strays.settings.empty();
 }
 
+// The cluster's document follows a moment after the last step.
+bool is_under_way(const Operation& operation, WallTime now) {
+    return !is_over(operation.state) || (operation.ended && now - *operation.ended < kAgain);
+}
+
+// Null if there is none.
+const Operation* last_document_change(const OperationBook& book) {
+    const auto& all = book.all();
+    const auto last = std::find_if(all.rbegin(), all.rend(), [](const Operation& operation) {
+        return operation.parent.empty() && (operation.work.kind == OperationKind::apply ||
+                                            operation.work.kind == OperationKind::settings);
+    });
+    return last == all.rend() ? nullptr : &*last;
+}
+
+bool leads_to(const Operation& operation, const std::string& revision) {
+    const auto& document = operation.work.document;
+    return (document.later.empty() ? document.revision : document.later.back().revision) ==
+           revision;
+}
+
 OperationRequest apply_request(const document::Document& document, const std::string& key) {
     OperationRequest request;
     request.work.kind = OperationKind::apply;
@@ -44,7 +66,7 @@ OperationRequest apply_request(const document::Document& document, const std::st
 }  // namespace
 
 std::optional<Notice> judge_wish(const Result<Operation>& begun, const std::string& differences,
-                                 WallTime now) {
+                                 WallTime now, const ChartConsent& consent) {
     constexpr const char* kTakeBack =
         "correct or revert the change in your values, and run `helm upgrade` with -f";
     if (!begun) {
@@ -52,15 +74,13 @@ std::optional<Notice> judge_wish(const Result<Operation>& begun, const std::stri
         if (error.code == "OPERATION_ACTIVE") {
             return std::nullopt;  // its turn comes
         }
-        if (error.code == "MAY_LOSE_RECORDS") {
-            return not_applied(differences, "because it can cause records to be lost",
-                               "to accept that, run `ballast apply /cluster/cluster.yaml` in the "
-                               "coordinator's pod");
-        }
-        if (error.code == "LESS_SECURITY") {
-            return not_applied(differences, "because it weakens security",
-                               "to accept that, run `ballast apply /cluster/cluster.yaml "
-                               "--allow-less-security` in the coordinator's pod");
+        if (const auto risk = risk_of_refusal(error); risk && !consent.covers(*risk)) {
+            // Replicas that are out of sync may catch up.
+            return not_applied(differences,
+                               "because " + error.message.substr(0, error.message.find("; set /")),
+                               consent.advice(*risk),
+                               risk == ChartRisk::unavailable ? Notice::Outlook::retried
+                                                              : Notice::Outlook::refused);
         }
         if (error.code == "NOT_WHILE_IT_RUNS") {  // its words are for who has `ballast down`
             return not_applied(differences,
@@ -75,8 +95,15 @@ std::optional<Notice> judge_wish(const Result<Operation>& begun, const std::stri
                 ? Notice::Outlook::refused
                 : Notice::Outlook::retried);
     }
-    // The cluster's document follows a moment after the last step.
-    if (!is_over(begun->state) || (begun->ended && now - *begun->ended < kAgain)) {
+    if (begun->code == kClientErrors &&
+        (begun->state == OperationState::halted || begun->state == OperationState::cancelled)) {
+        return not_applied(
+            differences,
+            fmt::format("because {} made clients fail ({})", begun->id, begun->message),
+            consent.advice(ChartRisk::client_errors) + "; otherwise " + kTakeBack,
+            is_over(begun->state) ? Notice::Outlook::refused : Notice::Outlook::retried);
+    }
+    if (is_under_way(*begun, now)) {
         return std::nullopt;
     }
     const auto why = begun->state == OperationState::done
@@ -86,9 +113,14 @@ std::optional<Notice> judge_wish(const Result<Operation>& begun, const std::stri
 }
 
 std::optional<Notice> wait_for(const std::optional<TimeWindow>& window,
-                               const std::string& differences, WallTime now) {
+                               const std::string& differences, WallTime now,
+                               const ChartConsent* consent) {
     if (!window || window->is_open(now)) {
         return std::nullopt;
+    }
+    if (const auto risk = consent == nullptr ? std::nullopt : consent->missing()) {
+        return not_applied(differences, fmt::format("because this change {}", harm_of(*risk)),
+                           consent->advice(*risk));
     }
     return not_applied(
         differences, fmt::format("until the maintenance window {} UTC", window->text()),
@@ -97,17 +129,11 @@ std::optional<Notice> wait_for(const std::optional<TimeWindow>& window,
 }
 
 const Operation* withdrawn_change(const OperationBook& book, const std::string& revision) {
-    const auto& all = book.all();
-    const auto last = std::find_if(all.rbegin(), all.rend(), [](const Operation& operation) {
-        return operation.parent.empty() && (operation.work.kind == OperationKind::apply ||
-                                            operation.work.kind == OperationKind::settings);
-    });
-    if (last == all.rend() || last->by != kByChart || last->state == OperationState::done) {
-        return nullptr;
-    }
-    const auto& document = last->work.document;
-    const auto& goal = document.later.empty() ? document.revision : document.later.back().revision;
-    return goal == revision ? nullptr : &*last;
+    const auto* const last = last_document_change(book);
+    return last == nullptr || last->by != kByChart || last->state == OperationState::done ||
+                   leads_to(*last, revision)
+               ? nullptr
+               : last;
 }
 
 bool RequestThrottle::allows(const std::string& subject, SteadyTime now) {
@@ -120,14 +146,14 @@ bool RequestThrottle::allows(const std::string& subject, SteadyTime now) {
 }
 
 net::awaitable<std::optional<Notice>> ChartWish::look(document::Document present,
-                                                      document::Document wanted,
-                                                      std::string version,
+                                                      document::Document wanted, ChartOrigin origin,
                                                       const Platform::Coordinator& coordinator) {
     wanted = document::with_protocol_kept(present, std::move(wanted));
     auto differences = join(document::differences(present, wanted), "; ");
     const SystemClock clock;
     is_pending_ = true;
-    if (differences.empty()) {
+    const bool differs = !differences.empty();
+    if (!differs) {
         // The chart went back while its change was under way, as after a timeout with --atomic.
         const auto* const withdrawn =
             withdrawn_change(coordinator.book(), document::revision(wanted));
@@ -144,22 +170,43 @@ net::awaitable<std::optional<Notice>> ChartWish::look(document::Document present
             co_return std::nullopt;
         }
         differences = "some nodes still run the configuration of " + withdrawn->id;
-    } else if (auto waits = wait_for(window_, differences, clock.wall())) {
+    }
+    const auto risks = foreseen_risks(compare_documents(present, wanted, {}, false));
+    const auto consent_now = [&] {
+        return ChartConsent(origin, coordinator.book(), OperationKind::apply, differences, risks);
+    };
+    const auto consent = consent_now();
+    // An operation that makes this change has used up its codes, and needs none any more.
+    const auto* const last = last_document_change(coordinator.book());
+    const bool has_begun = last != nullptr && leads_to(*last, document::revision(wanted)) &&
+                           is_under_way(*last, clock.wall());
+    if (auto waits = wait_for(window_, differences, clock.wall(), has_begun ? nullptr : &consent);
+        waits && differs) {
         co_return waits;
+    }
+    if (has_begun && last->code == kClientErrors && last->state == OperationState::halted) {
+        if (!consent.covers(ChartRisk::client_errors)) {
+            co_return judge_wish(*last, differences, clock.wall(), consent);
+        }
+        co_await coordinator.cancel(last->id);  // The next look starts it again with the consent.
+        throttle_ = {};
+        co_return std::nullopt;
     }
     if (!throttle_.allows(document::revision(present) + document::revision(wanted),
                           clock.steady())) {
         co_return notice_;
     }
     // Whoever rolls back, or makes the chart the same again later, means it.
-    const auto key = fmt::format("chart-{}-{}", version, document::revision(wanted));
+    const auto key = fmt::format("chart-{}-{}", origin.version, document::revision(wanted));
     const bool knew_cluster = has_fresh_metadata(coordinator.view());
-    auto begun = co_await coordinator.begin(apply_request(wanted, key));
+    auto begun = co_await coordinator.begin(consent.granted(apply_request(wanted, key)));
     // Each upgrade brings a new coordinator, which refuses whatever it cannot check yet.
     if (!begun && begun.error().kind == ErrorKind::refused && !knew_cluster) {
         begun = fail(ErrorKind::refused, begun.error().message, "NOT_KNOWN");
     }
-    notice_ = judge_wish(begun, differences, clock.wall());
+    const bool asks_again = has_begun && !begun && risk_of_refusal(begun.error());
+    notice_ =
+        asks_again ? std::nullopt : judge_wish(begun, differences, clock.wall(), consent_now());
     if (!begun && begun.error().code == "NOT_KNOWN") {
         throttle_ = {};  // a new coordinator knows the cluster in a moment
     }

@@ -9,6 +9,7 @@
 
 #include "common/base/clock.hpp"
 #include "common/document/document.hpp"
+#include "coordinator/platform/kubernetes/chart_consent.hpp"
 #include "coordinator/platform/kubernetes/time_window.hpp"
 #include "coordinator/platform/platform.hpp"
 
@@ -32,7 +33,7 @@ class ChartWish {
     // What a person should know of it; called again and again.
     boost::asio::awaitable<std::optional<Notice>> look(document::Document present,
                                                        document::Document wanted,
-                                                       std::string version,
+                                                       ChartOrigin origin,
                                                        const Platform::Coordinator& coordinator);
 
     // Whether the last look found the cluster otherwise than the chart has it.
@@ -45,9 +46,11 @@ class ChartWish {
     std::optional<Notice> notice_;  // what came of it
 };
 
-// What is to be said while changes may not begin. Pure.
+// What is to be said while changes may not begin. A missing consent is asked for at once, so that
+// the change does not fail when the window opens. Pure.
 std::optional<Notice> wait_for(const std::optional<TimeWindow>& window,
-                               const std::string& differences, WallTime now);
+                               const std::string& differences, WallTime now,
+                               const ChartConsent* consent = nullptr);
 
 // The newest change of the configuration, if the chart started it, it did not finish, and it leads
 // to another revision than this one. Pure.
@@ -55,6 +58,6 @@ const Operation* withdrawn_change(const OperationBook& book, const std::string& 
 
 // What is to be said of an operation for the wish, or of its refusal. Pure.
 std::optional<Notice> judge_wish(const Result<Operation>& begun, const std::string& differences,
-                                 WallTime now);
+                                 WallTime now, const ChartConsent& consent);
 
 }  // namespace ballast::coordinator

@@ -32,7 +32,7 @@ class ConfigMapJournal final : public OperationJournal {
     ConfigMapJournal(KubernetesApi api, const std::string& cluster, std::atomic<bool>& is_replaced)
         : api_(std::move(api)),
           cluster_(cluster),
-          name_(cluster + "-operations"),
+          name_(journal_of(cluster)),
           is_replaced_(is_replaced) {}
 
     Result<KeptOperations> load() override {

@@ -10,6 +10,10 @@
 
 namespace ballast::coordinator {
 
+inline std::string journal_of(const std::string& cluster) {
+    return cluster + "-operations";
+}
+
 // Keeps as many of the newest operations as an object of Kubernetes has room for, eleven at most.
 // Each write counts only where nobody else wrote since this one read or wrote: otherwise another
 // coordinator is in charge, `is_replaced` becomes true and no write succeeds any more. Blocks on

@@ -458,18 +458,18 @@ class KubernetesPlatform final : public Platform {
         if (auto next =
                 with_new_addresses(present.document, wanted.document, coordinator.active())) {
             auto notice =
-                co_await wish_.look(present.document, *next, chart_->version(), coordinator);
+                co_await wish_.look(present.document, *next, chart_->origin(), coordinator);
             co_return notice ? Notices{*std::move(notice)} : Notices{};
         }
         auto notices = co_await replicas_.look(*keeper_, present.document, wanted.document,
-                                               chart_->version(), coordinator);
+                                               chart_->origin(), coordinator);
         // A configuration is applied only after the scaling that came with it. An unfinished split
         // cannot be taken back, and may need the new configuration.
         const auto wished = as_wished(wanted.document);
         if (is_splitting(present.document) ||
             (std::ranges::count(notices, "DOCUMENT_NOT_APPLIED", &Notice::code) == 0 &&
              (!replicas_.is_pending() || document::check(wished).empty()))) {
-            if (auto notice = co_await wish_.look(present_document(), wished, chart_->version(),
+            if (auto notice = co_await wish_.look(present_document(), wished, chart_->origin(),
                                                   coordinator)) {
                 notices.push_back(*std::move(notice));
             }

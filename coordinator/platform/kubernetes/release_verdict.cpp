@@ -91,13 +91,17 @@ ReleaseVerdict judge_release(const ReleaseFacts& facts) {
     if (!refusals.empty()) {
         return {ReleaseState::failed, join(refusals, "\n")};
     }
+    const auto* const retried = first(Outlook::retried);
     if (auto verdict = judge_operation(facts.active)) {
+        if (verdict->state == ReleaseState::failed && retried != nullptr &&
+            retried->code == "DOCUMENT_NOT_APPLIED") {
+            verdict->message += "; " + retried->next_step;
+        }
         return *std::move(verdict);
     }
     if (const auto* const scheduled = first(Outlook::scheduled)) {
         return {ReleaseState::scheduled, sentence_of(*scheduled)};
     }
-    const auto* const retried = first(Outlook::retried);
     if (facts.differs && facts.active != nullptr) {
         return {ReleaseState::progressing, "the change waits for " + facts.active->id};
     }

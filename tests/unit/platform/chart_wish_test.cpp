@@ -1,11 +1,14 @@
 #include "coordinator/platform/kubernetes/chart_wish.hpp"
 
+#include <fmt/chrono.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/use_future.hpp>
+#include <deque>
+#include "common/base/text.hpp"
 #include "coordinator/plan/stray_rules.hpp"
 #include "tests/unit/plan/clusters.hpp"
 
@@ -18,7 +21,8 @@ using ::testing::HasSubstr;
 constexpr WallTime kNow = WallTime{} + std::chrono::days{20000};
 
 std::string said(const Result<Operation>& begun) {
-    const auto notice = judge_wish(begun, "kafka.memory: 1Gi -> 2Gi", kNow);
+    const auto notice = judge_wish(begun, "kafka.memory: 1Gi -> 2Gi", kNow,
+                                   ChartConsent({}, OperationBook(), OperationKind::apply, ""));
     return notice ? notice->message + " | " + notice->next_step : "";
 }
 
@@ -73,8 +77,8 @@ TEST(ChartWish, IsRetriedIfANewCoordinatorDidNotKnowTheClusterYet) {
     ChartWish wish(std::nullopt);
     for (int look = 1; look <= 2; ++look) {
         boost::asio::io_context loop;
-        auto looked = boost::asio::co_spawn(loop, wish.look({}, wanted, "1", coordinator),
-                                            boost::asio::use_future);
+        auto looked = boost::asio::co_spawn(
+            loop, wish.look({}, wanted, {.version = "1"}, coordinator), boost::asio::use_future);
         loop.run();
         const auto notice = looked.get();
         EXPECT_TRUE(!notice || notice->outlook != Notice::Outlook::refused);
@@ -83,15 +87,143 @@ TEST(ChartWish, IsRetriedIfANewCoordinatorDidNotKnowTheClusterYet) {
 }
 
 TEST(ChartWish, ThatIsRefusedSaysWhatWouldDoIt) {
-    EXPECT_THAT(said(fail(ErrorKind::refused, "", "MAY_LOSE_RECORDS")),
-                HasSubstr("`ballast apply /cluster/cluster.yaml`"));
-    EXPECT_THAT(said(fail(ErrorKind::refused, "", "LESS_SECURITY")),
-                HasSubstr("--allow-less-security"));
+    for (const auto& [code, consent] : {std::pair{"MAY_LOSE_RECORDS", "[loss@"},
+                                        {"LESS_SECURITY", "[less-security@"},
+                                        {"BLOCKS_WRITES", "[unavailable@"},
+                                        {"CLIENT_ERRORS", "[client-errors@"},
+                                        {"IRREVERSIBLE", "[irreversible@"}}) {
+        EXPECT_THAT(said(fail(ErrorKind::refused, "harm; set /accept to true", code)),
+                    AllOf(HasSubstr(consent), ::testing::Not(HasSubstr("/accept"))));
+    }
+    EXPECT_THAT(said(fail(ErrorKind::refused, "not safe; RF_ONE: orders-0", "NOT_SAFE")),
+                HasSubstr("[unavailable@"));
+    EXPECT_THAT(said(fail(ErrorKind::refused, "not safe; UNDER_MIN_ISR: orders-0", "NOT_SAFE")),
+                ::testing::Not(HasSubstr("confirmChange")));
     EXPECT_THAT(said(fail(ErrorKind::refused, "`ballast down`", "NOT_WHILE_IT_RUNS")),
                 ::testing::Not(HasSubstr("ballast down")));
     EXPECT_THAT(said(fail(ErrorKind::unreachable, "no broker serves", "BROKER_DOWN")),
                 HasSubstr("not applied yet, because no broker serves"));
     EXPECT_EQ(said(fail(ErrorKind::refused, "roll-2 is running", "OPERATION_ACTIVE")), "");
+}
+
+// A chart whose retention is shorter than the cluster's, and a gate that asks for the consent.
+class ChartCodes : public ::testing::Test {
+  protected:
+    ClusterView view_ = test::cluster_of(3, 3, {});
+    std::vector<Operation> journal_;
+    ChartOrigin origin_{.version = "1", .journal = "uid"};
+    document::Document wanted_;
+    std::optional<TimeWindow> window_;
+    std::vector<std::string> cancelled_;
+
+    ChartCodes() { wanted_.kafka.config["log.retention.hours"] = "1"; }
+
+    Operation& record(OperationKind kind, OperationState state = OperationState::done) {
+        const auto number = journal_.empty() ? 1 : journal_.back().number + 1;
+        return journal_.emplace_back(Operation{.number = number,
+                                               .id = std::to_string(number),
+                                               .by = kByChart,
+                                               .work = {.kind = kind},
+                                               .state = state});
+    }
+    boost::asio::awaitable<Result<Operation>> gate(OperationRequest request) {
+        if (!request.work.document.accepts_loss) {
+            co_return fail(ErrorKind::refused, "records can be lost", "MAY_LOSE_RECORDS");
+        }
+        auto& begun = record(OperationKind::apply, OperationState::running);
+        begun.work = request.work;
+        begun.work.document.revision = document::revision(wanted_);
+        co_return begun;
+    }
+    boost::asio::awaitable<void> cancel(std::string id) {
+        cancelled_.push_back(std::move(id));
+        journal_.back().state = OperationState::cancelled;
+        co_return;
+    }
+    // As a new coordinator does it after each `helm upgrade`.
+    std::optional<Notice> look() {
+        boost::asio::thread_pool disk{1};
+        std::deque<OperationBook> books;
+        const Platform::Coordinator coordinator{
+            .disk = disk,
+            .view = [&]() -> const ClusterView& { return view_; },
+            .begin = [&](OperationRequest request) { return gate(std::move(request)); },
+            .cancel = [&](std::string id) { return cancel(std::move(id)); },
+            .book = [&]() -> const OperationBook& { return books.emplace_back(journal_); }};
+        boost::asio::io_context loop;
+        ChartWish wish(window_);
+        auto looked = boost::asio::co_spawn(loop, wish.look({}, wanted_, origin_, coordinator),
+                                            boost::asio::use_future);
+        loop.run();
+        return looked.get();
+    }
+    void follow_advice() {
+        const auto advice = look().value().next_step;
+        const auto list =
+            advice.substr(advice.find('[') + 1, advice.find(']') - advice.find('[') - 1);
+        origin_.codes.clear();
+        for (const auto code : split(list, ',')) {
+            origin_.codes.emplace_back(trim(code));
+        }
+    }
+    bool is_refused() {
+        const auto notice = look();
+        return notice && notice->outlook == Notice::Outlook::refused;
+    }
+};
+
+TEST_F(ChartCodes, CountOnceWhateverTheJournalForgets) {
+    follow_advice();
+    record(OperationKind::roll);
+    ASSERT_FALSE(is_refused()) << "another kind of operation leaves the code valid";
+    const auto& work = journal_.back().work;
+    EXPECT_FALSE(work.document.accepts_less_security || work.options.allow_unavailable ||
+                 work.options.allow_client_errors);
+    EXPECT_FALSE(is_refused()) << "the change is under way";
+    EXPECT_EQ(journal_.size(), 2U);
+    journal_.back().state = OperationState::done;
+    EXPECT_TRUE(is_refused()) << "a rollback brings the same values and the same code";
+    record(OperationKind::roll);
+    journal_.erase(journal_.begin() + 1);
+    EXPECT_TRUE(is_refused());
+    journal_.erase(journal_.begin());
+    EXPECT_TRUE(is_refused());
+    journal_.clear();
+    origin_.journal = "the UID of a new ConfigMap";
+    EXPECT_TRUE(is_refused());
+    follow_advice();
+    EXPECT_FALSE(is_refused());
+}
+
+TEST_F(ChartCodes, ConfirmNoOtherChange) {
+    follow_advice();
+    wanted_.kafka.config["log.retention.hours"] = "2";
+    EXPECT_TRUE(is_refused());
+}
+
+TEST_F(ChartCodes, AreAskedForTogetherAndBeforeTheWindow) {
+    wanted_.kafka.listeners = {{.name = "login", .port = 9095, .authentication = "plain"}};
+    const auto later = SystemClock().wall() + std::chrono::days{3};
+    window_ = TimeWindow::parse(
+                  fmt::format("{:%a} 00:00-01:00", std::chrono::floor<std::chrono::seconds>(later)))
+                  .value();
+    EXPECT_TRUE(is_refused());
+    follow_advice();
+    EXPECT_EQ(origin_.codes.size(), 2U);
+    EXPECT_EQ(look().value().outlook, Notice::Outlook::scheduled);
+}
+
+TEST_F(ChartCodes, LetAChangeGoOnThatClientErrorsHaveHalted) {
+    follow_advice();
+    ASSERT_FALSE(look());
+    journal_.back().state = OperationState::halted;
+    journal_.back().code = "CLIENT_ERRORS";
+    follow_advice();
+    EXPECT_TRUE(cancelled_.empty());
+    EXPECT_FALSE(look());
+    EXPECT_THAT(cancelled_, ::testing::ElementsAre("1"));
+    EXPECT_FALSE(look());
+    EXPECT_TRUE(journal_.back().work.options.allow_client_errors);
 }
 
 }  // namespace

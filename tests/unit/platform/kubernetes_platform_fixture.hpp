@@ -136,7 +136,7 @@ class KubernetesPlatformTest : public ::testing::Test {
                  },
                  // NOLINTNEXTLINE(cppcoreguidelines-avoid-capturing-lambda-coroutines)
                  .scale = [&](Role role, int count,
-                              std::string) -> boost::asio::awaitable<Result<Operation>> {
+                              OperationRequest) -> boost::asio::awaitable<Result<Operation>> {
                      scaled_.push_back(fmt::format("{} {}", to_string(role), count));
                      co_return begun_;
                  },
