@@ -108,8 +108,8 @@ Error explain(Error error, const Coordinator& coordinator) {
     if (error.kind == ErrorKind::timed_out && !coordinator.context) {  // It does listen.
         return {ErrorKind::unreachable,
                 fmt::format("the coordinator of {} does not answer ({}), although it is running; "
-                            "try again. If it stays frozen, kill the process that `ss -ltnp src "
-                            "{}` shows, and it is started again",
+                            "try again. If it stays frozen, find its process with `ss -ltnp src "
+                            "{}` and end it with `kill -9`; it is then started again",
                             coordinator.cluster, error.message,
                             with_port(coordinator.endpoint.address, coordinator.endpoint.port)),
                 error.code};

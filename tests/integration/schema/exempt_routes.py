@@ -22,10 +22,12 @@ ACLS = {
             "operation": "READ",
             "resource": "TOPIC",
             "pattern": "LITERAL",
-            "name": "kept",
+            "name": "guarded",
         }
     ]
 }
+# The second ACL stays, so that removing the first one opens nothing.
+FIRST_ACLS = {"acls": [*ACLS["acls"], ACLS["acls"][0] | {"principal": "User:audit"}], "accept_loss": True}
 TOPIC = {"name": "example", "partitions": 2, "replication_factor": 2}
 ALTER = {"path_parameters": {"topic": "example"}, "body": {"config": {"retention.ms": "30d"}}}
 IMPORT = {"inventory": {"topics": {"imported": {"partitions": 1, "replicas": 2, "config": {}}}}}
@@ -46,7 +48,7 @@ def signing_request():
 def examples():
     return {
         "POST /v1/plan/acls": {"body": ACLS},
-        "POST /v1/acls": {"body": ACLS},
+        "POST /v1/acls": {"body": FIRST_ACLS},
         "GET /v1/acls": {},
         "POST /v1/plan/acls/remove": {"body": ACLS},
         "POST /v1/acls/remove": {"body": ACLS},

@@ -174,6 +174,7 @@ Result<guard::Effects> KafkaModel::command(ChangeSet changes, bool accepts_loss,
     for (auto& change : changes.acls) {
         if (!changes.is_import) {
             change.source = guard::AclSource::command;
+            change.context = acl_context();
             change.present.assign(acls->begin(), acls->end());
         }
     }

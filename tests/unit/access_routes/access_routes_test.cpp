@@ -11,8 +11,10 @@
 #include "coordinator/admin/admin_route.hpp"
 #include "coordinator/admin/temporary_folder.hpp"
 #include "coordinator/admin/tokens/named_tokens.hpp"
+#include "coordinator/cli/security/acl_consent.hpp"
 #include "coordinator/host/client/coordinator_client.hpp"
 #include "tests/unit/cli/fake_agents.hpp"
+#include "tests/unit/cli/fake_terminal.hpp"
 #include "tests/unit/coordinator_agents/fake_cluster.hpp"
 
 namespace ballast::test {
@@ -192,6 +194,59 @@ TEST_F(AccessRoutes, RemovesAllAclsOrNone) {
     ASSERT_TRUE(removed) << removed.error().message;
     EXPECT_EQ(removed->event, "removed ACLs: allow User:alice: read on topics pay* from any host");
     EXPECT_EQ(sent[kDeleteAclsKey], 1);
+}
+
+class OpenAccessRoutes : public AccessRoutes {
+  protected:
+    OpenAccessRoutes() {
+        cluster.document = [] {
+            return Result<document::Document>(
+                document::Document{.authorization = {.is_on = true, .allow_everyone = true}});
+        };
+    }
+
+    static std::string accepting(const std::string& request, const Json::Value& plan) {
+        auto body = parse_json(request).value();
+        body["accept_effects"].append(plan["effects"][plan["effects"].size() - 1]["id"]);
+        return to_json(body);
+    }
+
+    FakeTerminal fake_terminal;
+    cli::Terminal terminal = fake_terminal.make();
+};
+
+TEST_F(OpenAccessRoutes, OpensAResourceOnlyWithTheConsentForLessSecurity) {
+    const auto last = acl_request(read_acl("alice", "pay"));
+    EXPECT_EQ(error_of("removeAcls", last).code, "NOT_CONFIRMED");
+    EXPECT_EQ(error_of("removeAcls", R"({"accept_loss":true,)" + last.substr(1)).code,
+              "NOT_CONFIRMED");
+    EXPECT_EQ(sent[kDeleteAclsKey], 0);
+    const auto plan = call("planAclRemoval", last).value().body;
+    EXPECT_THAT(cli::confirm_acl_plan(plan, {.yes = true}, terminal).error().message,
+                ::testing::EndsWith("add --allow-less-security"));
+    EXPECT_TRUE(cli::confirm_acl_plan(plan, {.allow_less_security = true}, terminal));
+    EXPECT_TRUE(call("removeAcls", accepting(last, plan)));
+    EXPECT_EQ(sent[kDeleteAclsKey], 1);
+}
+
+TEST_F(OpenAccessRoutes, LocksOthersOutOnlyWithAConsent) {
+    const auto first = acl_request(read_acl("bob", "orders"));
+    EXPECT_EQ(error_of("createAcls", first).code, "NOT_CONFIRMED");
+    EXPECT_EQ(sent[kCreateAclsKey], 0);
+    const auto plan = call("planAclCreation", first).value().body;
+    EXPECT_THAT(
+        cli::confirm_acl_plan(plan, {.allow_less_security = true}, terminal).error().message,
+        ::testing::EndsWith("add --yes"));
+    EXPECT_TRUE(cli::confirm_acl_plan(plan, {.yes = true}, terminal));
+    EXPECT_EQ(error_of("createAcls", accepting(acl_request(read_acl("bob", "o")), plan)).code,
+              "NOT_CONFIRMED");
+    EXPECT_TRUE(call("createAcls", accepting(first, plan)));
+    EXPECT_TRUE(call("createAcls", acl_request(read_acl("bob", "payroll")))) << "it is closed";
+}
+
+TEST_F(AccessRoutes, AssumesThatALastAclOpensItsResourceIfTheConfigurationIsUnknown) {
+    cluster.document = []() -> Result<document::Document> { return fail(ErrorKind::io, "lost"); };
+    EXPECT_EQ(error_of("removeAcls", acl_request(read_acl("alice", "pay"))).code, "NOT_CONFIRMED");
 }
 
 TEST_F(AccessRoutes, DoesNotTakeANullHostForEveryHost) {

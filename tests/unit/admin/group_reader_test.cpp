@@ -193,6 +193,16 @@ TEST_F(GroupReaderTest, CountsNoDeletedRecordAsLag) {
     EXPECT_EQ(consequences(moves.value(), true), "3 records would be skipped");
 }
 
+TEST_F(GroupReaderTest, AResetCoversPartitionsWithoutACommittedOffset) {
+    const auto group = reader().list({}).value().front();
+    auto& partitions = kafka_.topics["orders"].partitions;
+    partitions.push_back(partitions.front());
+    const auto moves = plan_reset(reader().brokers(), group, {}, {ResetTarget::To::latest});
+    // The fake leader knows only the first partition, and a reset never leaves one out.
+    ASSERT_FALSE(moves);
+    EXPECT_THAT(moves.error().message, HasSubstr("orders-1"));
+}
+
 TEST_F(GroupReaderTest, TellsWhoseGroupsAreMissing) {
     agents_[1]->trouble = Trouble::silent;
     EXPECT_THAT(listed(), ElementsAre("audit@kafka-2"));

@@ -37,5 +37,15 @@ TEST(InternalTopics, AChangeThatLetsTheirStateExpireNamesTheLoss) {
         harm_of_creation({.name = "__remote_log_metadata", .configs = {{"retention.ms", "-1"}}}));
 }
 
+TEST(InternalTopicCreation, MustNotLeaveItsStateToTheDefaultRetention) {
+    const auto harms = [](const char* name, std::map<std::string, std::string> configs) {
+        return harm_of_default_retention({.name = name, .configs = std::move(configs)}).has_value();
+    };
+    EXPECT_TRUE(harms("__consumer_offsets", {}));
+    EXPECT_FALSE(harms("__consumer_offsets", {{"cleanup.policy", "compact"}}));
+    EXPECT_FALSE(harms("__remote_log_metadata", {{"retention.ms", "-1"}}));
+    EXPECT_FALSE(harms("orders", {}));
+}
+
 }  // namespace
 }  // namespace ballast

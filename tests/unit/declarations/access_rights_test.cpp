@@ -92,9 +92,11 @@ TEST_F(DeclaredRights, AFirstGrantBesideARevocationNeedsNoConsent) {
 TEST_F(DeclaredRights, AWaitingAclDoesNotLoseAnOpenTopicToAFirstGrant) {
     kafka_.configuration.authorization.allow_everyone = true;
     const std::string others = "\nacls: [{user: v, operations: read, topics: [pay";
-    declare(narrow + others + "]}]");
+    declare_and_confirm(narrow + others + "]}]");
     declare(nothing + others + "]}]");
     declare(prefix + others + ", payroll]}]");
+    const auto codes = report_.refused.at(0).substr(0, report_.refused.at(0).find(" for User:v"));
+    declare(prefix + others + ", payroll]}]\nconfirmAccess: " + codes.substr(codes.rfind(' ')));
     EXPECT_THAT(report_.refused, SizeIs(1));
     EXPECT_FALSE(may("pay"));
     EXPECT_TRUE(may("payroll"));
@@ -185,6 +187,55 @@ TEST_F(DeclaredRights, TheHashOfARevokedAclStillProtects) {
         EXPECT_THAT(report_.refused, ElementsAre(HasSubstr("was revoked through Ballast"))) << acl;
         EXPECT_FALSE(kafka_.allows("shop", "payroll"));
     }
+}
+
+TEST_F(DeclaredRights, AFirstAclLocksOthersOutOnlyWithItsCode) {
+    kafka_.configuration.authorization.allow_everyone = true;
+    for (const auto* const acl :
+         {"operations: read, topics: a", "operations: read, topics: b, deny: true"}) {
+        const auto text = std::string("acls: [{user: u, ") + acl + "}]";
+        const std::string topic = text.contains("deny") ? "b" : "a";
+        kafka_.files = {};
+        kafka_.acls->clear();
+        EXPECT_THAT(declare(text), IsEmpty());
+        EXPECT_THAT(report_.refused, ElementsAre(HasSubstr("the first ACL on topic " + topic)));
+        EXPECT_THAT(pass(), IsEmpty()) << "a later pass does not take it for drift";
+        EXPECT_TRUE(kafka_.allows("ANONYMOUS", topic));
+        EXPECT_THAT(declare(text + access_line()), SizeIs(1));
+        EXPECT_FALSE(kafka_.allows("ANONYMOUS", topic));
+        kafka_.acls->clear();
+        EXPECT_THAT(pass(), SizeIs(1)) << "it is set back without another code";
+    }
+}
+
+TEST_F(DeclaredRights, AFirstAclNeedsNoCodeInANewClusterOrWithANewAuthorizer) {
+    kafka_.configuration.authorization.allow_everyone = true;
+    pass({.file = file(reader_of("a")), .active_operation = "apply-1"});
+    EXPECT_THAT(report_.refused, IsEmpty());
+    kafka_.topics.clear();
+    declare("topics: [{name: b}]\n" + reader_of("a, b"));
+    EXPECT_THAT(report_.refused, IsEmpty());
+    EXPECT_FALSE(kafka_.allows("ANONYMOUS", "b"));
+}
+
+TEST_F(DeclaredRights, AGrantToEveryoneAsksOnlyIfClientsCanLogIn) {
+    const std::string open = "acls: [{user: '*', operations: read, topics: a}";
+    EXPECT_THAT(declare(open + "]"), SizeIs(1));
+    kafka_.configuration.kafka.listeners.push_back(
+        {.name = "secure", .authentication = "scram-sha-512"});
+    const auto wider = open + ", {user: ANONYMOUS, operations: read, topics: b}]";
+    EXPECT_THAT(declare(wider), IsEmpty());
+    EXPECT_THAT(declare(wider + access_line()), SizeIs(1));
+    const ChangeSet command{.acls = {{.added = {sim::read_acl("*", "c")}}}};
+    EXPECT_EQ(kafka_.command(command, true).error().code, "NOT_CONFIRMED");
+    EXPECT_TRUE(kafka_.command(command, false, true));
+}
+
+TEST_F(DeclaredRights, AnImportLocksOthersOutOnlyWithAConsent) {
+    kafka_.configuration.authorization.allow_everyone = true;
+    const coordinator::Inventory granted{.acls = std::set{sim::read_acl("u", "a")}};
+    EXPECT_FALSE(import(granted, false, true));
+    EXPECT_TRUE(import(granted, true));
 }
 
 }  // namespace

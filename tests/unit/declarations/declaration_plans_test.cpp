@@ -4,6 +4,7 @@
 #include "coordinator/admin/declared/declaration_review.hpp"
 #include "coordinator/admin/declared/declared_values.hpp"
 #include "coordinator/admin/topics/import_plan.hpp"
+#include "coordinator/cli/config/declaration_wait.hpp"
 #include "coordinator/state/declarations_file.hpp"
 #include "tests/unit/declarations/declared_objects.hpp"
 
@@ -391,6 +392,20 @@ quotas: [{user: "*", limits: {producer_byte_rate: 1M}}])",
     EXPECT_THAT(review.refusals, ElementsAre(says("collides"), says("num.io.threads: unknown"),
                                              says("'7x'"), says("did you mean retention.ms?")));
     EXPECT_THAT(review.warnings, ElementsAre(says("not an IP address"), says("<default>")));
+}
+
+TEST(DeclarationWait, EndsWellOnlyIfNothingIsPending) {
+    using enum cli::DeclarationWait;
+    const auto stall = cli::kDeclarationsStall;
+    const std::pair<cli::DeclarationProgress, cli::DeclarationWait> rows[] = {
+        {{.has_expired = true, .stalled = stall}, over},
+        {{.is_pending = true, .stalled = stall / 2}, goes_on},
+        {{.is_pending = true, .stalled = stall}, given_up},
+        {{.is_pending = true, .is_patient = true, .stalled = stall}, goes_on},
+        {{.is_pending = true, .has_expired = true, .is_patient = true}, given_up}};
+    for (const auto& [progress, verdict] : rows) {
+        EXPECT_EQ(judge_declaration_wait(progress), verdict);
+    }
 }
 
 }  // namespace

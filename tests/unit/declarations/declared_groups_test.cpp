@@ -63,6 +63,26 @@ TEST_F(DeclaredGroups, OnlyTheBrokersKeysAreAccepted) {
     EXPECT_THAT(report_.refused, ElementsAre(HasSubstr("did you mean share.delivery.count.limit")));
 }
 
+TEST_F(DeclaredGroups, AWrongKeyOrValueKeepsTheOthersAndHoldsBackTheGroupsAcls) {
+    const auto with = [](const std::string& setting) {
+        return "groups: [{name: g, config: {share.auto.offset.reset: earliest, " + setting +
+               "}}]\nacls: [{user: u, operations: read, topics: a, groups: [g, other]}]";
+    };
+    for (const auto* const wrong :
+         {"share.delivery.count.limt: 9", "share.delivery.count.limit: 99"}) {
+        own().clear();
+        declare(with(wrong));
+        EXPECT_EQ(own(), (document::TextMap{{"share.auto.offset.reset", "earliest"}})) << wrong;
+        EXPECT_THAT(report_.refused, ElementsAre(HasSubstr("group g: ")));
+        pass();
+        EXPECT_EQ(std::ranges::count(*kafka_.acls, "g", &kafka::Acl::name), 0);
+        EXPECT_THAT(*kafka_.acls, SizeIs(2));
+    }
+    declare(with("share.delivery.count.limit: 9"));
+    EXPECT_THAT(report_.refused, IsEmpty());
+    EXPECT_THAT(*kafka_.acls, SizeIs(3));
+}
+
 TEST_F(DeclaredGroups, AnExportBringsTheSettingsBack) {
     coordinator::Inventory exported;
     EXPECT_FALSE(to_json_value(exported).isMember("groups"));

@@ -32,6 +32,10 @@ class DeclaredObjects : public ::testing::Test {
         return report_.done;
     }
     std::vector<std::string> declare(const std::string& text) { return pass({.file = file(text)}); }
+    void declare_and_confirm(const std::string& text) {
+        declare(text);
+        declare(text + access_line());
+    }
     std::vector<std::string> declare_topic(const std::string& members) {
         return declare("topics: [{name: a, " + members + "}]");
     }

@@ -23,7 +23,7 @@ TEST_F(DeclaredObjects, ARevokedAclReturnsOnlyWithACodeThatCountsOnce) {
 
 TEST_F(DeclaredObjects, TheLastAclOfAResourceStaysUntilThatIsConfirmed) {
     kafka_.configuration.authorization.allow_everyone = true;
-    declare(reader_of("x, y"));
+    declare_and_confirm(reader_of("x, y"));
     EXPECT_THAT(declare(reader_of("x")), IsEmpty());
     EXPECT_THAT(report_.refused, ElementsAre(HasSubstr("declare a deny ACL")));
     const auto line = access_line();
@@ -61,9 +61,9 @@ TEST_F(DeclaredObjects, APasswordThatItsFileReplacedDoesNotReturn) {
 TEST_F(DeclaredObjects, TheRefusalNamesAnOpenedResourceAmongManyGrants) {
     kafka_.configuration.authorization.allow_everyone = true;
     const std::string other = "\nacls: [{user: v, operations: read, topics: '*'}]";
-    declare(reader_of("b, c, d, e, f, g, h") + other);
+    declare_and_confirm(reader_of("b, c, d, e, f, g, h") + other);
     declare(reader_of("payroll") + other);
-    ASSERT_TRUE(kafka_.command({.acls = {{.removed = {sim::read_acl("v", "*")}}}}, false));
+    ASSERT_TRUE(kafka_.command({.acls = {{.removed = {sim::read_acl("v", "*")}}}}, false, true));
     declare(reader_of("b, c, d, e, f, g, h"));
     EXPECT_THAT(report_.refused, ElementsAre(HasSubstr("the last ACL on topic payroll")));
     EXPECT_THAT(report_.effects, SizeIs(8));

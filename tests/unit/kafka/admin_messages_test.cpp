@@ -151,6 +151,12 @@ TEST(ScramUserMessages, TellWhoMayLogIn) {
         << "of a user without a name";
 }
 
+TEST(ScramUserMessages, AskForOneUserWhoMayNotExist) {
+    EXPECT_EQ(encode_describe_scram_user("u"), "\x02\x02u\0\0"s);
+    EXPECT_THAT(decode_describe_scram_users("\0\0\0\0\0\0\0\x02\x02u\0\x5b\0\x01\0\0"s).value(),
+                ::testing::IsEmpty());
+}
+
 // The salt and what Kafka keeps are those of `kafka-configs --add-config SCRAM-SHA-256=[...]`.
 TEST(ScramUserMessages, SendWhatAPasswordWasMadeInto) {
     const auto sent =

@@ -1,0 +1,69 @@
+// When a command may go around the coordinator.
+#include "coordinator/cli/client/coordinator_absence.hpp"
+
+#include <gmock/gmock.h>
+
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/ip/tcp.hpp>
+#include <thread>
+
+#include "common/base/files.hpp"
+#include "common/cluster/ports.hpp"
+#include "common/http/server.hpp"
+#include "coordinator/admin/temporary_folder.hpp"
+#include "coordinator/host/client/coordinator_client.hpp"
+
+namespace ballast::cli {
+namespace {
+
+class CoordinatorAbsence : public ::testing::Test {
+  protected:
+    static constexpr const char* kAddress = "127.250.7.1";
+
+    void SetUp() override {
+        ASSERT_TRUE(make_folders(folder_.coordinator().root));
+        ASSERT_TRUE(write_file_durably(folder_.coordinator_identity(),
+                                       R"({"cluster":"demo","address":"127.250.7.1"})"));
+        ASSERT_TRUE(write_file_durably(folder_.coordinator_token(), "operator:default\n"));
+    }
+
+    TemporaryFolder temporary_;
+    ClusterFolder folder_{temporary_.path()};
+    boost::asio::io_context io_;
+};
+
+TEST_F(CoordinatorAbsence, HoldsIfNothingListensOrTheClusterHasNoCoordinator) {
+    EXPECT_THAT(coordinator_absence(folder_).value_or(Error{}).message,
+                ::testing::HasSubstr("no process is listening"));
+    std::filesystem::remove(folder_.coordinator_identity());
+    EXPECT_TRUE(coordinator_absence(folder_));
+}
+
+TEST_F(CoordinatorAbsence, DoesNotHoldForOneThatNeverResponds) {
+    const boost::asio::ip::tcp::acceptor frozen(
+        io_, {boost::asio::ip::make_address(kAddress), ports::kCoordinator});
+    EXPECT_FALSE(coordinator_absence(folder_));
+}
+
+TEST_F(CoordinatorAbsence, DoesNotFollowFromAnUnreadableToken) {
+    std::filesystem::remove(folder_.coordinator_token());
+    EXPECT_FALSE(coordinator_absence(folder_));
+}
+
+TEST_F(CoordinatorAbsence, DoesNotHoldForOneThatIsBusy) {
+    http::Server full(io_.get_executor(),
+                      std::make_shared<http::Router>(std::vector<http::Route>{}), nullptr,
+                      {.connections = 0});
+    ASSERT_TRUE(full.listen(kAddress, ports::kCoordinator));
+    std::thread serving([&] { io_.run(); });
+    EXPECT_FALSE(coordinator_absence(folder_));
+    const auto responds = check_coordinator_responds(find_coordinator(folder_));
+    io_.stop();
+    serving.join();
+    ASSERT_FALSE(responds);
+    EXPECT_THAT(responds.error().message, ::testing::HasSubstr("the coordinator of demo is busy"));
+    EXPECT_TRUE(was_not_asked(responds.error()));
+}
+
+}  // namespace
+}  // namespace ballast::cli
