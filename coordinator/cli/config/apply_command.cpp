@@ -296,7 +296,9 @@ CommandSpec apply_spec() {
         .examples = {{"ballast apply cluster.yaml --wait", "Apply a file and follow the progress"},
                      {"ballast apply --set kafka.config.num.io.threads=16", "Change one key"}},
         .exit_codes = {
-            {0, "the operation has started, or there are no changes; with --wait, it is done"},
+            {0,
+             "the operation has started, or there are no changes; with --wait, it is done and all "
+             "declarations are applied"},
             {1,
              "the configuration is invalid, or its Kafka version is not installed; with --wait, "
              "the operation was paused, halted or cancelled"},
@@ -330,7 +332,8 @@ int run_apply(const ApplyOptions& options, const ClusterChoice& choice, Terminal
         return report_stale(*question, options.document, terminal);
     }
     if (question->declarations && !options.dry_run && exit_code_of(question->diff) == kExitDone) {
-        return send_declarations(question->coordinator, *question->declarations, terminal, true);
+        return apply_declarations(question->coordinator, *question->declarations, options.waiting,
+                                  terminal, true);
     }
     terminal.write(diff_page(question->diff, terminal));
     report_refusals(question->diff["declarations"], terminal);
@@ -357,7 +360,8 @@ int run_apply(const ApplyOptions& options, const ClusterChoice& choice, Terminal
         return kExitDone;
     }
     if (!question->changes_nodes) {
-        return send_declarations(question->coordinator, *question->declarations, terminal);
+        return apply_declarations(question->coordinator, *question->declarations, options.waiting,
+                                  terminal);
     }
     // A refused declaration does not hold up the rest, but the exit code reports it.
     int declared = kExitDone;
@@ -374,10 +378,14 @@ int run_apply(const ApplyOptions& options, const ClusterChoice& choice, Terminal
             return report_error(terminal, waits.error());
         }
         const int scaled = scale_as_applied(*question->scale, options, choice, terminal);
-        if (scaled == kExitDone || scaled == kExitTimedOut) {
+        if (scaled == kExitDone && question->declarations) {
+            return apply_declarations(question->coordinator, *question->declarations,
+                                      options.waiting, terminal);
+        }
+        if (scaled == kExitTimedOut) {
             declare();
         }
-        return scaled == kExitDone ? declared : scaled;
+        return scaled;
     }
     const auto any = [&](const char* consequence) {
         return std::ranges::any_of(question->diff["changes"], [&](const Json::Value& change) {
@@ -431,9 +439,9 @@ int run_apply(const ApplyOptions& options, const ClusterChoice& choice, Terminal
     const int followed = run_operation(
         {.waiting = options.waiting, .begin = begin, .report_failure = explain}, choice, terminal);
     // What waited for the new configuration, such as the users of a new listener, is due now.
-    if (followed == kExitDone && options.waiting.waits() && question->declarations &&
-        are_still_stored(question->coordinator, *question->declarations)) {
-        declare();
+    if (followed == kExitDone && options.waiting.waits() && question->declarations) {
+        return finish_declarations(question->coordinator, *question->declarations, options.waiting,
+                                   terminal);
     }
     return followed == kExitDone ? declared : followed;
 }

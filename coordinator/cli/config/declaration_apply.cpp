@@ -37,6 +37,18 @@ Result<Json::Value> ask_about_declarations(const Coordinator& coordinator, const
                            kTwoPasses);
 }
 
+Result<void> check_still_stored(const Coordinator& coordinator,
+                                const document::Declarations& wanted) {
+    TRY(const auto stored, present_declarations(coordinator));
+    if (!declaration_changes(stored, wanted).empty()) {
+        return fail(ErrorKind::refused,
+                    "somebody applied other declarations before all of these were applied; "
+                    "`ballast diff` shows the difference",
+                    "DECLARATIONS_REPLACED");
+    }
+    return {};
+}
+
 // Follows the passes that one command causes, and prints each line of their reports once.
 class DeclarationRounds {
   public:
@@ -94,13 +106,7 @@ class DeclarationRounds {
     }
 
     Result<void> pass() {
-        TRY(const auto stored, present_declarations(coordinator_));
-        if (!declaration_changes(stored, wanted_).empty()) {
-            return fail(ErrorKind::refused,
-                        "somebody applied other declarations before all of these were applied; "
-                        "`ballast diff` shows the difference",
-                        "DECLARATIONS_REPLACED");
-        }
+        TRY_VOID(check_still_stored(coordinator_, wanted_));
         TRY(auto latest, ask_about_declarations(coordinator_, "PUT", "/v1/declarations", wanted_));
         Json::Value news;
         for (const auto* const list : kLists) {
@@ -230,11 +236,6 @@ int comparison_code(const Json::Value& report) {
                : kExitNo;
 }
 
-bool are_still_stored(const Coordinator& coordinator, const document::Declarations& sent) {
-    const auto stored = present_declarations(coordinator);
-    return stored && declaration_changes(*stored, sent).empty();
-}
-
 int report_refusals(const Json::Value& report, Terminal& terminal) {
     const auto& refused = report["refused"];
     if (!refused.empty()) {
@@ -271,6 +272,17 @@ int apply_declarations(const Coordinator& coordinator, const document::Declarati
     return waiting.waits() && is_pending && code != kExitUnreachable
                ? DeclarationRounds(coordinator, wanted, terminal).wait(waiting.deadline)
                : code;
+}
+
+int finish_declarations(const Coordinator& coordinator, const document::Declarations& wanted,
+                        const Waiting& waiting, Terminal& terminal) {
+    const auto stored = check_still_stored(coordinator, wanted);
+    if (stored) {
+        return apply_declarations(coordinator, wanted, waiting, terminal);
+    }
+    const auto& earlier = std::as_const(terminal.result())["declarations"];
+    return earlier["waiting"].empty() ? report_refusals(earlier, terminal)
+                                      : report_error(terminal, stored.error());
 }
 
 }  // namespace ballast::cli

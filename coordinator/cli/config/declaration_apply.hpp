@@ -25,9 +25,6 @@ Result<void> check_declarations_current(const Coordinator& coordinator);
 Result<void> preview_declarations(const Coordinator& coordinator,
                                   const document::Declarations& wanted, Json::Value& diff);
 
-// False if somebody has applied others since.
-bool are_still_stored(const Coordinator& coordinator, const document::Declarations& sent);
-
 // These three take the schema DeclarationReport.
 std::string declaration_lines(const Json::Value& report, bool is_preview);
 // Returns the exit code for "no changes", "changes" or "unknown".
@@ -41,6 +38,9 @@ int send_declarations(const Coordinator& coordinator, const document::Declaratio
 // The same, but if the command waits, the exit code is 0 only once all of them are applied.
 int apply_declarations(const Coordinator& coordinator, const document::Declarations& wanted,
                        const Waiting& waiting, Terminal& terminal, bool is_repeated = false);
+// Follows send_declarations() after an operation, unless somebody has applied others since.
+int finish_declarations(const Coordinator& coordinator, const document::Declarations& wanted,
+                        const Waiting& waiting, Terminal& terminal);
 
 std::string declaration_change_line(const document::DeclarationChange& change);
 

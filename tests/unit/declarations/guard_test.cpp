@@ -158,5 +158,16 @@ TEST(Guard, GivesOwnChangesOnlyNarrowApprovals) {
     }
 }
 
+TEST(MorePartitions, NeedAConsentOnlyIfTheyAreKnownToDoHarm) {
+    guard::TopicChange change{.topic = "t", .partitions_from = 1, .partitions_to = 2};
+    EXPECT_TRUE(guard::approve(change, {}));
+    change.is_compacted = true;
+    EXPECT_FALSE(guard::approve(change, {}));
+    change.is_compacted = false;
+    change.stateful_readers = "word-count";
+    EXPECT_TRUE(guard::approve(change, {}).error().message.contains("word-count"));
+    EXPECT_TRUE(guard::approve(change, {.loss = true}));
+}
+
 }  // namespace
 }  // namespace ballast::guard
