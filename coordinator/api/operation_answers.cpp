@@ -59,6 +59,7 @@ Json::Value seconds_left(const Operation& operation, const Step& step, WallTime 
 Json::Value moves_value(const Operation& operation, const MoveProgress& moved) {
     Json::Value out;
     out["partitions"] = count_value(operation.moves.count());
+    out["later"] = count_value(operation.moves.later);
     // Progress is measured only while the operation runs.
     out["partitions_done"] = count_value(
         operation.state == OperationState::done ? operation.moves.count() : moved.partitions_done);

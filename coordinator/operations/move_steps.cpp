@@ -7,6 +7,7 @@
 
 #include "common/base/plural.hpp"
 #include "common/base/units.hpp"
+#include "coordinator/operations/incomplete.hpp"
 #include "coordinator/operations/move_limits.hpp"
 #include "coordinator/operations/stalls.hpp"
 #include "coordinator/plan/settled.hpp"
@@ -60,7 +61,11 @@ bool begin_move_step(Operation& operation, Attention& attention, const Situation
         attention.moving.least_lag.clear();
         attention.moving.problem.clear();
         attention.moving.replaces_at_once = false;
-        operation.tell(now.wall, "moving the reassigned replicas back to their original location");
+        operation.tell(now.wall,
+                       operation.moves.round == 1
+                           ? "moving the reassigned replicas back to their original location"
+                           : "moving the replicas of this round back; those of earlier rounds stay "
+                             "where they are");
     }
     if (operation.moves.back && !attention.moving.abandoned &&
         now.now - attention.progress.last >= kCancelAbandons) {
@@ -136,16 +141,21 @@ bool end_moves(Operation& operation, Attention& attention, const Situation& now,
     if (!lift_limits(operation, attention, now, step)) {
         return false;
     }
-    if (waiting == 0 && left_to_others > 0) {
-        operation.tell(now.wall,
-                       fmt::format("skipped {} that someone else reassigned during the operation",
-                                   counted(left_to_others, "partition")));
-    }
     for (auto& node : operation.nodes) {
         if (node.turn == Turn::in_hand) {
             node.turn = waiting == 0 && !operation.moves.back ? Turn::done : Turn::waiting;
             node.ended = now.wall;
         }
+    }
+    if (waiting == 0 && left_to_others > 0) {
+        const auto skipped =
+            fmt::format("skipped {} that someone else reassigned during the operation",
+                        counted(left_to_others, "partition"));
+        if (!operation.moves.back && operation.moves.later == 0) {
+            complete_except(operation, now.wall, skipped);
+            return false;
+        }
+        operation.tell(now.wall, skipped);
     }
     if (!step.remains.empty()) {
         tell_problems(attention.moving, step);

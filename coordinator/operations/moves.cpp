@@ -10,6 +10,7 @@
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/operations/move_survey.hpp"
+#include "coordinator/plan/rebalance_plan.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -99,6 +100,48 @@ Result<std::vector<DiskMove>> read_disk_moves(const Json::Value& value) {
     return moves;
 }
 
+Json::Value request_value(const RebalanceOptions& request) {
+    Json::Value out;
+    out["leave"] = text_array(request.leave);
+    out["exclude"] = text_array(request.exclude);
+    out["topic"] = request.topic;
+    out["replicas"] = request.replicas;
+    out["leaders"] = request.leaders;
+    out["disks"] = request.disks;
+    out["empty"] = request.empty;
+    out["accept_fewer_replicas"] = request.accepts_fewer_replicas;
+    out["only_required"] = request.only_required;
+    return out;
+}
+
+Result<RebalanceOptions> read_stored_request(const JsonView& view) {
+    RebalanceOptions request;
+    TRY(request.leave, view.strings("leave"));
+    TRY(request.exclude, view.strings("exclude"));
+    TRY(request.topic, view.string("topic"));
+    TRY(const auto replicas, view.integer("replicas"));
+    request.replicas = static_cast<int>(replicas);
+    TRY(request.leaders, view.boolean_or("leaders", false));
+    TRY(request.disks, view.boolean_or("disks", false));
+    TRY(request.empty, view.string("empty"));
+    TRY(request.accepts_fewer_replicas, view.boolean_or("accept_fewer_replicas", false));
+    TRY(request.only_required, view.boolean_or("only_required", false));
+    return request;
+}
+
+Result<void> read_rounds(const JsonView& view, Moves& moves) {
+    TRY(const auto round, view.integer("current"));
+    TRY(const auto later, view.integer("later"));
+    moves.round = static_cast<int>(round);
+    moves.later = static_cast<std::size_t>(std::max<std::int64_t>(later, 0));
+    if (view.has("request")) {
+        TRY(const auto stored, view.object("request"));
+        TRY(auto request, read_stored_request(stored));
+        moves.request = std::make_shared<const RebalanceOptions>(std::move(request));
+    }
+    return {};
+}
+
 }  // namespace
 
 std::int64_t Moves::bytes() const {
@@ -145,6 +188,13 @@ Json::Value to_json_value(const Moves& moves) {
     if (moves.on_disks) {
         put_disk_moves(*moves.on_disks, out);
     }
+    if (moves.round > 1 || moves.later > 0) {
+        out["rounds"]["current"] = moves.round;
+        out["rounds"]["later"] = Json::UInt64{moves.later};
+        if (moves.request && moves.request->given.empty()) {
+            out["rounds"]["request"] = request_value(*moves.request);
+        }
+    }
     return out;
 }
 
@@ -165,6 +215,10 @@ Result<Moves> read_moves(const Json::Value& value) {
     if (view.has("on_disks")) {
         TRY(auto on_disks, read_disk_moves(value));
         moves.on_disks = std::make_shared<const std::vector<DiskMove>>(std::move(on_disks));
+    }
+    if (view.has("rounds")) {
+        TRY(const auto rounds, view.object("rounds"));
+        TRY_VOID(read_rounds(rounds, moves));
     }
     return moves;
 }

@@ -13,6 +13,8 @@
 
 namespace ballast::coordinator {
 
+struct RebalanceOptions;
+
 using MoveList = std::shared_ptr<const std::vector<PartitionMove>>;
 
 struct Moves {
@@ -24,6 +26,12 @@ struct Moves {
     bool limited_topics = false;
     // Between the directories of brokers; `all` is empty then. Null: between brokers.
     std::shared_ptr<const std::vector<DiskMove>> on_disks = {};
+    // A journal entry holds a limited number of moves, so a large rebalance runs in rounds.
+    int round = 1;
+    std::size_t later = 0;  // These partitions are left for later rounds.
+    // The next round is planned from this. It is null after a restart if it had a given plan, for
+    // which the journal has no room.
+    std::shared_ptr<const RebalanceOptions> request = {};
 
     std::size_t count() const { return on_disks ? on_disks->size() : all->size(); }
     // That are copied, as it was planned.

@@ -9,6 +9,7 @@
 
 #include "common/base/plural.hpp"
 #include "common/base/units.hpp"
+#include "common/kafka/canary_topic_name.hpp"
 #include "coordinator/operations/leaders_return.hpp"
 #include "coordinator/operations/move_cancel.hpp"
 #include "coordinator/operations/move_limits.hpp"
@@ -19,6 +20,7 @@
 #include "coordinator/operations/stalls.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/rebalance_plan.hpp"
 #include "coordinator/plan/settled.hpp"
 
 namespace ballast::coordinator {
@@ -349,6 +351,18 @@ bool has_settled(MoveAttention& moving, const KafkaView& kafka) {
     return taken - *moving.settled >= kConfirmed;
 }
 
+// The agents reassign the canary themselves.
+std::size_t count_left_to_others(const Moves& moves, const MoveSurvey& survey) {
+    std::size_t count = 0;
+    for (std::size_t i = 0; i < moves.all->size(); ++i) {
+        if (survey.place(i) == MovePlace::elsewhere &&
+            (*moves.all)[i].topic != kafka::kCanaryTopic) {
+            ++count;
+        }
+    }
+    return count;
+}
+
 }  // namespace
 
 RollPlan plan_moves(const ClusterView& view, const RollOptions& options) {
@@ -369,12 +383,18 @@ RollPlan plan_moves(const ClusterView& view, const RollOptions& options) {
     return plan;
 }
 
-std::optional<Batch> next_moves(Operation& operation, Attention& /*attention*/,
+std::optional<Batch> next_moves(Operation& operation, Attention& attention,
                                 const Situation& /*now*/, Step& /*step*/) {
+    if (operation.moves.round > 1) {
+        attention.moving = {};  // It refers to the moves of the last round by their indexes.
+    }
     const auto bytes = operation.moves.bytes();
     Batch batch{.nodes = {},
                 .why = fmt::format("{}, {}", counted(operation.moves.count(), "partition"),
                                    bytes == 0 ? "no data to copy" : rounded_size(bytes))};
+    if (operation.moves.later > 0) {
+        batch.why += "; " + describe_later_moves(operation.moves.later);
+    }
     for (const auto& node : operation.nodes) {
         batch.nodes.push_back(node.name);
     }
@@ -420,7 +440,7 @@ bool follow_moves(Operation& operation, Attention& attention, const Situation& n
         }
         follow({}, moves, survey, moving, now.now, step);
         return end_moves(operation, attention, now, step, waits,
-                         survey.count(MovePlace::elsewhere));
+                         count_left_to_others(moves, survey));
     }
     moving.settled.reset();
     moving.window.adjust(clients_waiting(now.view, attention.clients_may_wait).has_value(),

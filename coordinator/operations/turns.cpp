@@ -113,6 +113,11 @@ void take_turns(const Turns& turns, Operation& operation, Attention& attention,
         apply(operation, OperationEvent::idle, now.wall, {});
         return;
     }
+    if (had_turns && operation.moves.later > 0) {
+        step.waits.push_back({.code = "NEXT_ROUND", .message = "the next round is being planned"});
+        apply(operation, OperationEvent::idle, now.wall, {});
+        return;
+    }
     if (had_turns) {
         offer_to_all(operation, attention, now, step);
     }

@@ -80,8 +80,9 @@ class Maker {
                           std::back_inserter(plan_.refused));
         std::ranges::move(check_stray_targets(view_, plan_.moves),
                           std::back_inserter(plan_.refused));
-        keep_the_largest();
+        // The consent covers the later rounds too.
         plan_.warnings = warn_of_fewer_replicas(view_.kafka, plan_.moves);
+        keep_the_largest();
         name_nodes();
         plan_.knows_traffic = !input.traffic.empty();
         plan_.brokers = broker_loads(input, plan_.moves);
@@ -426,10 +427,7 @@ RebalancePlan plan_rebalance(const ClusterView& view, const std::map<std::int32_
 }
 
 std::string describe_later_moves(std::size_t count) {
-    return fmt::format(
-        "{} more partitions exceed the limit of one operation; run the rebalance again to "
-        "move them",
-        count);
+    return fmt::format("further rounds move {} more", count);
 }
 
 }  // namespace ballast::coordinator

@@ -14,6 +14,7 @@
 #include "coordinator/plan/stray_rules.hpp"
 #include "coordinator/reconcile/cordons.hpp"
 #include "coordinator/reconcile/gate/rebalance_gate.hpp"
+#include "coordinator/reconcile/gate/round_planner.hpp"
 #include "coordinator/reconcile/gate/staged_gate.hpp"
 #include "coordinator/reconcile/log_dir_stages.hpp"
 #include "coordinator/reconcile/maintenance_stages.hpp"
@@ -33,6 +34,7 @@ class Reconciler {
     // True if an operation has advanced, so that its next step is due soon.
     net::awaitable<bool> step_all() {
         co_await lift_cordons();
+        co_await rounds_.look();
         std::vector<std::string> ids;
         for (const auto& operation : book().all()) {
             if (operation.staged && !is_over(operation.state)) {
@@ -58,6 +60,7 @@ class Reconciler {
     std::function<net::awaitable<void>()> refresh_notices_;
     std::map<std::string, StageMemory> memories_;
     SteadyTime next_uncordon_;
+    RoundPlanner rounds_{parts_};
 
     const OperationBook& book() const { return parts_.operations.book(); }
 

@@ -241,8 +241,8 @@ CommandSpec rebalance_spec() {
         .exit_codes = {
             {0, "the rebalance has started, or nothing has to move; with --wait, it is done"},
             {1,
-             "there is no such broker, topic or file; with --wait, the operation was paused or "
-             "cancelled"},
+             "there is no such broker, topic or file; with --wait, the operation was paused, "
+             "halted or cancelled, or skipped partitions"},
             {3, kNoCoordinator},
             {4, "the request was refused or not confirmed; the reason is printed"},
             {5, kOperationTimedOut}}};

@@ -9,6 +9,7 @@
 #include "coordinator/admin/declared/overrides.hpp"
 #include "coordinator/admin/topics/remaining_metadata.hpp"
 #include "coordinator/operations/drained_brokers.hpp"
+#include "coordinator/operations/move_rounds.hpp"
 #include "coordinator/reconcile/log_dir_stages.hpp"
 
 namespace ballast::coordinator {
@@ -70,17 +71,17 @@ net::awaitable<Gated<OperationRequest>> settle_rebalance(GateParts& parts,
                          "accept_fewer_replicas in the request",
                          std::move(plan.warnings));
     }
-    // A parent operation starts the next round itself.
-    if (plan.later > 0 && wanted.parent.empty()) {
-        wanted.warning += (wanted.warning.empty() ? "" : "; ") + describe_later_moves(plan.later);
+    // A stage that empties brokers or directories starts its rounds itself, between its checks.
+    const auto& options = wanted.rebalance;
+    if (plan.later > 0 && (wanted.parent.empty() || (options.leave.empty() && !options.disks))) {
+        wanted.moves.later = plan.later;
+        wanted.moves.request = std::make_shared<const RebalanceOptions>(options);
     }
-    if (wanted.rebalance.disks) {
+    if (options.disks) {
         wanted.work.kind = OperationKind::disks;
-        wanted.moves.on_disks =
-            std::make_shared<const std::vector<DiskMove>>(std::move(plan.disk_moves));
     }
+    take_moves(plan, options.disks, wanted.moves);
     wanted.work.options.nodes = std::move(plan.nodes);
-    wanted.moves.all = std::make_shared<const std::vector<PartitionMove>>(std::move(plan.moves));
     co_return wanted;
 }
 

@@ -1,6 +1,9 @@
 // Reassignment plans that are larger than any other request for an operation.
 #include <gmock/gmock.h>
 
+#include <boost/asio/detached.hpp>
+
+#include "coordinator/reconcile/gate/round_planner.hpp"
 #include "tests/unit/coordinator_api/api_fixture.hpp"
 
 namespace ballast::coordinator::test {
@@ -57,7 +60,38 @@ TEST_F(LargePlan, StartsAndSaysHowManyMovesRemain) {
     const auto begun = start(request_for(topic_name(), 3));
     ASSERT_EQ(begun.status, 201) << message_of(begun);
     EXPECT_EQ(api.operations.book().active()->moves.all->size(), kMostMoves);
-    EXPECT_THAT(to_json(json(begun)["history"]), HasSubstr("warning: 500 more partitions"));
+    EXPECT_EQ(json(begun)["moves"]["later"], 500);
+}
+
+TEST_F(LargePlan, PlansItsNextRoundFromMetadataThatHasTheLastOne) {
+    const auto id = json(start(request_for(topic_name(), 3)))["id"].asString();
+    const auto& operation = *api.operations.book().find(id);
+    auto moved = TopicOf{.name = topic_name(), .min_isr = 2, .partitions = {}};
+    moved.partitions.assign(kPartitions, {{0, 1, 2}, {0, 1, 2}});
+    for (const auto& move : *operation.moves.all) {
+        moved.partitions[static_cast<std::size_t>(move.partition)] = {{0, 1, 3}, {0, 1, 3}};
+    }
+    RoundPlanner planner(api.parts);
+    const auto run = [](auto work) {
+        boost::asio::io_context loop;
+        boost::asio::co_spawn(loop, std::move(work), boost::asio::detached);
+        loop.run();
+    };
+    run(api.operations.change(id, [](Operation& stored) {
+        for (auto& node : stored.nodes) {
+            node.turn = Turn::done;
+        }
+    }));
+    api.clock.steady_time = api.view().kafka.taken.value() + std::chrono::seconds{1};
+    run(planner.look());
+    EXPECT_EQ(operation.moves.round, 1);
+
+    api.view() = cluster_of(5, 3, {moved});
+    api.view().kafka.taken = api.view().now = api.clock.steady_time;
+    run(planner.look());
+    EXPECT_EQ(operation.moves.round, 2) << operation.message;
+    EXPECT_EQ(operation.moves.count(), 500U);
+    EXPECT_EQ(operation.moves.later, 0U);
 }
 
 TEST_F(LargePlan, IsToldApartFromAnotherWithTheSameIdempotencyKey) {

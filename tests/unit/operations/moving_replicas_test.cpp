@@ -393,6 +393,7 @@ TEST_F(MovingReplicas, RespectWhatOthersMove) {
     ASSERT_TRUE(run());
     EXPECT_EQ(cluster.partitions[7].replicas, others);
     EXPECT_EQ(std::ranges::count(cluster.replicas(), kAfter), kPartitions - 1);
+    EXPECT_EQ(book.all().back().code, "INCOMPLETE");
 }
 
 }  // namespace

@@ -21,8 +21,8 @@ struct MeteredAgent final : agent_api::Agent {
         std::vector<std::string> beans;
         for (const auto& [topic, rate] : request.target.contains("BytesIn") ? in : out) {
             beans.push_back(fmt::format(
-                R"({{"name":"kafka.server:name=B,topic={}","attributes":[{{"value":{}}}]}})", topic,
-                rate));
+                R"({{"name":"kafka.server:name=B,topic={}","attributes":[{{"name":"OneMinuteRate","value":{}}}]}})",
+                topic, rate));
         }
         co_return R"({"beans":[)" + join(beans, ",") + "]}";
     }

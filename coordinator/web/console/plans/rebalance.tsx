@@ -74,7 +74,7 @@ export const rebalance = (topic?: TopicDescription): Change => ({
       warnings: [
         ...messagesOf(plan.warnings),
         deletesReplicas && "Replicas will be deleted.",
-        plan.later > 0 && `A later rebalance must move ${count(plan.later)} more.`,
+        plan.later > 0 && `Further rounds move ${count(plan.later)} more.`,
       ],
       refusals:
         moved || plan.refused.length || options.leaders ? messagesOf(plan.refused) : ["there is nothing to move"],
