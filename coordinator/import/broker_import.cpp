@@ -201,6 +201,37 @@ ImportedProperties without_owned_keys(Role role, const ImportedProperties& prope
     return kept;
 }
 
+// A configuration has one value for each key, whereas the files of several nodes may differ.
+void overlay(ImportedProperties& all, const ImportedProperties& file, std::string_view winner,
+             std::vector<std::string>& left_out) {
+    for (const auto& [key, value] : file) {
+        const auto [at, is_new] = all.try_emplace(key, value);
+        if (!is_new && at->second != value) {
+            left_out.push_back(fmt::format("{}={}: {} has another value", key,
+                                           document::shown_value(key, at->second), winner));
+            at->second = value;
+        }
+    }
+}
+
+// Controllers share kafka.config with the brokers, but not their listeners and directories.
+void add_controller_settings(ImportedProperties& broker, ImportedProperties controller,
+                             ImportedCluster& out) {
+    std::erase_if(controller, [&](const auto& entry) {
+        const auto& key = entry.first;
+        const bool is_own = document::find_owned_key(Role::kafka, key) || key.starts_with("ssl.") ||
+                            key.starts_with("sasl.");
+        if (is_own && key != "process.roles") {
+            out.left_out.push_back(key +
+                                   " of the controller: Ballast manages the controllers' "
+                                   "listeners, security and directories");
+        }
+        return is_own;
+    });
+    overlay(controller, broker, "the broker's file", out.left_out);
+    broker = std::move(controller);
+}
+
 std::string flow_list(const std::vector<std::string>& items) {
     std::vector<std::string> quoted(items.size());
     std::ranges::transform(items, quoted.begin(), yaml::quote);
@@ -226,23 +257,15 @@ std::string line_if_set(std::string_view key, const std::string& value) {
 }  // namespace
 
 ImportedCluster import_cluster(const std::vector<ImportedProperties>& files) {
+    ImportedCluster out;
     std::map<Role, ImportedProperties> merged;
     for (const auto& file : files) {
-        auto& all = merged[role_of_file(file)];
-        for (const auto& [key, value] : file) {
-            all[key] = value;
-        }
+        overlay(merged[role_of_file(file)], file, "a later file", out.left_out);
     }
-    ImportedCluster out;
     auto& broker = merged[Role::kafka];
     auto& controller = merged[Role::controller];
     import_quorum(broker, controller, out);
-    // Controllers share kafka.config with the brokers, but not their listeners and directories.
-    std::erase_if(controller, [](const auto& entry) {
-        return document::find_owned_key(Role::kafka, entry.first) ||
-               entry.first.starts_with("ssl.") || entry.first.starts_with("sasl.");
-    });
-    broker.merge(controller);
+    add_controller_settings(broker, controller, out);
     import_listeners(broker, out);
     import_authorization(broker, out);
     import_log_dirs(broker, out);

@@ -6,10 +6,12 @@
 #include <algorithm>
 #include <array>
 
+#include "common/base/properties.hpp"
 #include "common/base/text.hpp"
 #include "common/yaml/yaml.hpp"
 #include "coordinator/admin/topics/refusals.hpp"
 #include "coordinator/import/strimzi_values.hpp"
+#include "coordinator/import/taken_fields.hpp"
 
 namespace ballast {
 namespace {
@@ -73,8 +75,9 @@ class ResourceReader {
                 return {};
             }
             const auto& spec = below(root, {"spec"});
-            note_other_fields(resource, spec);
-            return kind == "KafkaTopic" ? read_strimzi_topic(name, spec) : read_user(name, spec);
+            TRY_VOID(kind == "KafkaTopic" ? read_strimzi_topic(name, spec) : read_user(name, spec));
+            name_other_fields(resource, spec);
+            return {};
         }
         if (kind == "Kafka" || kind == "KafkaNodePool") {
             const auto resource = kind + " " + name;
@@ -93,14 +96,19 @@ class ResourceReader {
             return {};
         }
         // Bitnami's chart is often a subchart named kafka.
-        TRY_VOID(read_provisioning(below(root, {"provisioning"})));
-        return read_provisioning(below(root, {"kafka", "provisioning"}));
+        TRY_VOID(read_bitnami_values("", root));
+        TRY_VOID(read_bitnami_values("kafka.", below(root, {"kafka"})));
+        for (const auto& path : fields_.rest("", root)) {
+            into_.left_out.push_back(path + ": only the topics and their settings are imported");
+        }
+        return {};
     }
 
   private:
     const std::string& file_;
     int first_line_;
     ImportedDeclarations& into_;
+    TakenFields fields_;
 
     bool is_of_chosen_cluster(const std::string& resource, const Node& metadata) {
         const auto& label = resource.starts_with("Kafka ")
@@ -121,14 +129,11 @@ class ResourceReader {
         return is_chosen;
     }
 
-    void note_other_fields(const std::string& resource, const Node& spec) {
-        constexpr std::array<std::string_view, 7> kImported{
-            "topicName",      "partitions",    "replicas", "config",
-            "authentication", "authorization", "quotas"};
+    void name_other_fields(const std::string& resource, const Node& spec) {
         for (const auto& entry : spec.entries) {
-            if (std::ranges::count(kImported, entry.key) == 0) {
+            for (const auto& path : fields_.rest("spec." + entry.key, entry.value)) {
                 into_.left_out.push_back(fmt::format(
-                    "spec.{} of {}: declarations have no such field{}", entry.key, resource,
+                    "{} of {}: declarations have no such field{}", path, resource,
                     entry.value.find("secret") == nullptr
                         ? ""
                         : "; to write the Secret to another namespace, give the user `secret: "
@@ -137,8 +142,8 @@ class ResourceReader {
         }
     }
 
-    Result<int> count(const Node& map, const char* key, int fallback) const {
-        const auto& node = below(map, {key});
+    Result<int> count(const Node& map, const char* key, int fallback) {
+        const auto& node = fields_.take(map, {key});
         if (node.kind == yaml::Kind::null) {
             return fallback;
         }
@@ -156,8 +161,14 @@ class ResourceReader {
             into_.left_out.push_back(fmt::format("topic {}: it is an internal topic", topic.name));
             return;
         }
+        if (config.kind != yaml::Kind::map && config.kind != yaml::Kind::null) {
+            into_.left_out.push_back(
+                fmt::format("config of topic {}: it is not a map", topic.name));
+        }
         for (const auto& entry : config.entries) {
-            if (const auto* const why = why_setting_is_dropped(entry.key)) {
+            if (const auto* const why = entry.value.kind == yaml::Kind::map
+                                            ? "its value is a map"
+                                            : why_setting_is_dropped(entry.key)) {
                 into_.left_out.push_back(
                     fmt::format("{} of topic {}: {}", entry.key, topic.name, why));
                 continue;
@@ -172,19 +183,58 @@ class ResourceReader {
     }
 
     Result<void> read_strimzi_topic(const std::string& name, const Node& spec) {
-        const auto& own_name = below(spec, {"topicName"}).text;
+        const auto& own_name = fields_.take(spec, {"topicName"}).text;
         TRY(const int partitions, count(spec, "partitions", 0));
         TRY(const int replicas, count(spec, "replicas", 0));
         add_topic({own_name.empty() ? name : own_name, partitions, replicas},
-                  below(spec, {"config"}));
+                  fields_.take(spec, {"config"}));
         return {};
     }
 
+    // The topics may rely on these, for example on a higher message.max.bytes.
+    void name_broker_settings(const std::string& prefix, const Node& section) {
+        for (const auto* const key :
+             {"config", "extraConfig", "extraConfigYaml", "overrideConfiguration"}) {
+            const auto& node = below(section, {key});
+            std::vector<std::string> names;
+            for (const auto& [name, value] : parse_properties(node.text)) {
+                names.push_back(name);
+            }
+            for (const auto& entry : node.entries) {
+                names.push_back(entry.key);
+            }
+            if (!names.empty()) {
+                fields_.take(node);
+                into_.left_out.push_back(
+                    fmt::format("{}{} ({}): the topics may rely on these broker settings; set "
+                                "those that you need in kafka.config",
+                                prefix, key, join(names, ", ")));
+            }
+        }
+    }
+
+    Result<void> read_bitnami_values(const std::string& prefix, const Node& values) {
+        name_broker_settings(prefix, values);
+        name_broker_settings(prefix + "controller.", below(values, {"controller"}));
+        name_broker_settings(prefix + "broker.", below(values, {"broker"}));
+        return read_provisioning(below(values, {"provisioning"}));
+    }
+
+    // An empty list has no item that could be taken.
+    const std::vector<Node>& items_of(const Node& node, FieldPath path) {
+        const auto& list = below(node, path);
+        if (list.items.empty() && list.entries.empty() && list.text.empty()) {
+            fields_.take(list);
+        }
+        return list.items;
+    }
+
     Result<void> read_provisioning(const Node& provisioning) {
+        fields_.take(provisioning, {"enabled"});
         TRY(const int usual_partitions, count(provisioning, "numPartitions", 1));
         TRY(const int usual_replicas, count(provisioning, "replicationFactor", 1));
-        for (const auto& topic : below(provisioning, {"topics"}).items) {
-            const auto& name = below(topic, {"name"}).text;
+        for (const auto& topic : items_of(provisioning, {"topics"})) {
+            const auto& name = fields_.take(topic, {"name"}).text;
             TRY(const int partitions, count(topic, "partitions", usual_partitions));
             TRY(const int replicas, count(topic, "replicationFactor", usual_replicas));
             if (replicas == 1) {
@@ -192,37 +242,48 @@ class ResourceReader {
                     "topic {} has one replica, so it is unavailable while its broker restarts",
                     name));
             }
-            add_topic({name, partitions, replicas}, below(topic, {"config"}));
+            add_topic({name, partitions, replicas}, fields_.take(topic, {"config"}));
         }
-        if (!below(provisioning, {"extraProvisioningCommands"}).items.empty()) {
+        if (!items_of(provisioning, {"extraProvisioningCommands"}).empty()) {
+            fields_.take(provisioning, {"extraProvisioningCommands"});
             into_.left_out.emplace_back(
                 "provisioning.extraProvisioningCommands: declare their ACLs under `acls`");
         }
         return {};
     }
 
-    Result<document::DeclaredAcl> read_acl(const Node& rule) const {
+    Result<document::DeclaredAcl> read_acl(const Node& rule) {
         const auto& resource = below(rule, {"resource"});
-        const auto& type = below(resource, {"type"}).text;
-        const auto& host = below(rule, {"host"}).text;
+        const auto& type = fields_.take(resource, {"type"}).text;
+        const auto& host = fields_.take(rule, {"host"}).text;
+        const auto& pattern = fields_.take(resource, {"patternType"}).text;
+        const auto& permission = fields_.take(rule, {"type"}).text;
+        // Any guess could grant what the resource does not.
+        if (!permission.empty() && permission != "allow" && permission != "deny") {
+            return std::unexpected(error_at(rule.position, "type must be allow or deny"));
+        }
+        if (!pattern.empty() && pattern != "literal" && pattern != "prefix") {
+            return std::unexpected(
+                error_at(rule.position, "resource.patternType must be literal or prefix"));
+        }
         document::DeclaredAcl acl{.user = {},
                                   .cluster = type == "cluster",
-                                  .prefix = below(resource, {"patternType"}).text == "prefix",
+                                  .prefix = pattern == "prefix",
                                   .host = host == "*" ? "" : host,
-                                  .deny = below(rule, {"type"}).text == "deny"};
+                                  .deny = permission == "deny"};
         auto* const names = type == "topic"             ? &acl.topics
                             : type == "group"           ? &acl.groups
                             : type == "transactionalId" ? &acl.transactional_ids
                                                         : nullptr;
         if (names != nullptr) {
-            names->push_back(below(resource, {"name"}).text);
+            names->push_back(fields_.take(resource, {"name"}).text);
         } else if (!acl.cluster) {
             return std::unexpected(error_at(
                 rule.position, "resource.type must be topic, group, transactionalId or cluster"));
         }
-        auto operations = below(rule, {"operations"}).items;
-        if (const auto* const single = rule.find("operation")) {
-            operations.push_back(*single);
+        auto operations = fields_.take(rule, {"operations"}).items;
+        if (rule.find("operation") != nullptr) {
+            operations.push_back(fields_.take(rule, {"operation"}));
         }
         for (const auto& operation : operations) {
             acl.operations.push_back(separated_words(operation.text, '-'));
@@ -231,7 +292,7 @@ class ResourceReader {
     }
 
     Result<void> read_user(const std::string& name, const Node& spec) {
-        const auto& type = below(spec, {"authentication", "type"}).text;
+        const auto& type = fields_.take(spec, {"authentication", "type"}).text;
         document::DeclaredUser user{.name = name,
                                     .authentication = type == "tls"             ? "mtls"
                                                       : type == "scram-sha-512" ? type
@@ -243,7 +304,7 @@ class ResourceReader {
                 name, type == "tls" ? ", and it gets a certificate of the cluster's CA" : ""));
         } else if (type == "scram-sha-512") {
             const auto& own =
-                below(spec, {"authentication", "password", "valueFrom", "secretKeyRef"});
+                fields_.take(spec, {"authentication", "password", "valueFrom", "secretKeyRef"});
             const bool has_own = own.kind == yaml::Kind::map;
             into_.warnings.push_back(
                 fmt::format("user {} gets a new password; to keep its own, add `passwordSecret: "
@@ -251,11 +312,19 @@ class ResourceReader {
                             "{}}}` in Helm values, or passwordFile in cluster.yaml",
                             name, has_own ? below(own, {"name"}).text : name,
                             has_own ? below(own, {"key"}).text : "password"));
+        } else if (!type.empty()) {
+            into_.left_out.push_back(
+                fmt::format("authentication {} of user {}: it is not known, so Ballast gives this "
+                            "user no credentials",
+                            type, name));
         }
-        for (const auto& rule : below(spec, {"authorization", "acls"}).items) {
+        if (below(spec, {"authorization", "type"}).text == "simple") {
+            fields_.take(spec, {"authorization", "type"});
+        }
+        for (const auto& rule : items_of(spec, {"authorization", "acls"})) {
             TRY(user.acls.emplace_back(), read_acl(rule));
         }
-        for (const auto& quota : below(spec, {"quotas"}).entries) {
+        for (const auto& quota : fields_.take(spec, {"quotas"}).entries) {
             user.quotas[separated_words(quota.key, '_')] = quota.value.text;
         }
         into_.declared.users.push_back(std::move(user));

@@ -67,6 +67,8 @@ class ListenerImport {
             // Ballast has an inter-broker listener of its own, but clients may use this one too.
             if (source.name != between_brokers || sources.size() == 1 || is_free(source.port)) {
                 add(source);
+            } else {
+                leave_out(source.name, "Ballast has its own inter-broker listener");
             }
         }
         close_default_port();
@@ -86,6 +88,10 @@ class ListenerImport {
     std::string copied_to_clients_;                 // the listener of which port 9092 is a copy
 
     void warn(std::string text) { out_.warnings.push_back(std::move(text)); }
+
+    void leave_out(const std::string& listener, std::string_view why) {
+        out_.left_out.push_back(fmt::format("listener {}: {}", listener, why));
+    }
 
     static std::string key_of(const std::string& listener, std::string_view key) {
         return fmt::format("{}{}.{}", kListenerPrefix, to_lower(listener), key);
@@ -139,7 +145,9 @@ class ListenerImport {
                     fmt::format("listeners: '{}' is not NAME://HOST:PORT and was not imported, "
                                 "nor were its TLS and authentication",
                                 entry));
-            } else if (!internal.contains(name)) {
+            } else if (internal.contains(name)) {
+                leave_out(name, "Ballast has its own listener for controllers");
+            } else {
                 const auto port = parse_integer(entry.substr(colon + 1)).value_or(0);
                 found.push_back(
                     {.name = name,
@@ -183,6 +191,7 @@ class ListenerImport {
         // A configuration takes fewer still, and says so.
         constexpr std::size_t kMostListeners = 32;
         if (listeners_.size() >= kMostListeners) {
+            leave_out(source.name, "the file has too many listeners");
             return;
         }
         Listener listener{.port = source.port, .type = "internal"};
@@ -218,6 +227,10 @@ class ListenerImport {
                 fmt::format("listener {} has no authentication and was bound to {}; it now listens "
                             "on the node's address",
                             source.name, source.host));
+        } else if (!source.host.empty() && source.host != "0.0.0.0" && source.host != "[::]") {
+            out_.left_out.push_back(
+                fmt::format("the host {} of listener {}: each broker listens on its own address",
+                            source.host, source.name));
         }
         new_names_.emplace(to_lower(source.name), listener.name);
         listeners_.push_back(std::move(listener));

@@ -4,20 +4,19 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 #include <utility>
 
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/ports.hpp"
+#include "coordinator/import/taken_fields.hpp"
 
 namespace ballast {
 namespace {
 
 using yaml::Node;
-using Path = std::initializer_list<std::string_view>;
+using Path = FieldPath;
 
-// Remembers which fields were converted, so that it can name all others.
 class SpecReader {
   public:
     SpecReader(const std::string& resource, Json::Value& values, std::vector<std::string>& left_out,
@@ -36,7 +35,9 @@ class SpecReader {
         read_rules("zookeeper", below(spec, {"zookeeper"}));
         read_claim_labels(is_controller_pool(spec) ? "controllers" : "kafka", kafka);
         read_claim_labels("zookeeper", below(spec, {"zookeeper"}));
-        name_the_rest("spec", spec);
+        for (const auto& path : fields_.rest("spec", spec)) {
+            left_out_.push_back(fmt::format("{} of {}: it is not converted", path, resource_));
+        }
     }
 
   private:
@@ -44,49 +45,14 @@ class SpecReader {
     Json::Value& values_;
     std::vector<std::string>& left_out_;
     std::vector<std::string>& warnings_;
-    std::set<const Node*> taken_;
+    TakenFields fields_;
 
     static bool is_controller_pool(const Node& spec) {
         const auto& roles = below(spec, {"roles"}).items;
         return roles.size() == 1 && roles.front().text == "controller";
     }
 
-    const Node& take(const Node& node, Path path) {
-        const auto& found = below(node, path);
-        if (found.kind != yaml::Kind::null) {
-            taken_.insert(&found);
-        }
-        return found;
-    }
-
-    // NOLINTNEXTLINE(misc-no-recursion): yaml::parse() limits the depth.
-    bool has_taken(const Node& node) const {
-        bool found = taken_.contains(&node);
-        for (const auto& item : node.items) {
-            found = found || has_taken(item);
-        }
-        for (const auto& entry : node.entries) {
-            found = found || has_taken(entry.value);
-        }
-        return found;
-    }
-
-    // NOLINTNEXTLINE(misc-no-recursion)
-    void name_the_rest(const std::string& path, const Node& node) {
-        if (taken_.contains(&node) || node.kind == yaml::Kind::null) {
-            return;
-        }
-        if (!has_taken(node)) {
-            left_out_.push_back(fmt::format("{} of {}: it is not converted", path, resource_));
-            return;
-        }
-        for (std::size_t i = 0; i < node.items.size(); ++i) {
-            name_the_rest(fmt::format("{}[{}]", path, i), node.items[i]);
-        }
-        for (const auto& entry : node.entries) {
-            name_the_rest(path + "." + entry.key, entry.value);
-        }
-    }
+    const Node& take(const Node& node, Path path) { return fields_.take(node, path); }
 
     void copy_text(Json::Value& into, const char* key, const Node& node, Path path) {
         if (const auto& text = take(node, path).text; !text.empty()) {
@@ -348,15 +314,6 @@ std::string yaml_of(const Json::Value& value, const std::string& indent) {
 }
 
 }  // namespace
-
-const Node& below(const Node& node, Path path) {
-    static const Node kNothing;
-    const auto* at = &node;
-    for (const auto key : path) {
-        at = at == nullptr ? nullptr : at->find(key);
-    }
-    return at == nullptr ? kNothing : *at;
-}
 
 void import_chart_values(const std::string& resource, const Node& spec, Json::Value& values,
                          std::vector<std::string>& left_out, std::vector<std::string>& warnings) {

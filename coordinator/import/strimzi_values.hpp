@@ -11,9 +11,6 @@
 
 namespace ballast {
 
-// An empty node if the path does not exist.
-const yaml::Node& below(const yaml::Node& node, std::initializer_list<std::string_view> path);
-
 // `resource` is like "Kafka my-cluster". Each field that is not converted gets a line in
 // `left_out`.
 void import_chart_values(const std::string& resource, const yaml::Node& spec, Json::Value& values,

@@ -92,7 +92,7 @@ int run_config_import(const Reader& read, const ClusterChoice& /*choice*/, Termi
     const auto& declared = files.declarations.declared;
     auto& not_declared = files.declarations.left_out;
     if (!has_cluster && declared.empty() && values.empty()) {
-        print_list(terminal, "These objects were not imported:", not_declared);
+        print_list(terminal, "These objects and fields were not imported:", not_declared);
         return report_error(terminal,
                             {ErrorKind::invalid, "the files have no topic or user to import", {}});
     }
@@ -103,11 +103,10 @@ int run_config_import(const Reader& read, const ClusterChoice& /*choice*/, Termi
     if (!terminal.collects_result()) {
         terminal.write(text);
     }
-    print_list(terminal,
-               "These settings were omitted because Ballast manages them:", imported.left_out);
+    print_list(terminal, "These settings were omitted:", imported.left_out);
     print_list(terminal, "The file does not set these, and Ballast's defaults differ from Kafka's:",
                imported.changed_defaults);
-    print_list(terminal, "These objects were not imported:", not_declared);
+    print_list(terminal, "These objects and fields were not imported:", not_declared);
     std::ranges::move(not_declared, std::back_inserter(imported.left_out));
     std::vector<std::string> to_look_at;
     for (const auto key : kForOneBroker) {

@@ -35,6 +35,27 @@ TEST(ImportMeaning, RefusesOtherFormats) {
     }
 }
 
+TEST(ImportMeaning, NamesTheValuesAndListenersThatItDrops) {
+    const ImportedProperties first{{"process.roles", "broker"}, {"num.io.threads", "4"}};
+    const ImportedProperties second{
+        {"process.roles", "broker"},
+        {"num.io.threads", "8"},
+        {"listeners", "PLAINTEXT://10.0.0.1:9092,INSIDE://:9091,QUORUM://:9093"},
+        {"controller.listener.names", "QUORUM"},
+        {"inter.broker.listener.name", "INSIDE"}};
+    const ImportedProperties controller{
+        {"process.roles", "controller"}, {"num.io.threads", "2"}, {"ssl.key.password", "hunter2"}};
+    const auto imported = import_cluster({first, second, controller});
+    EXPECT_EQ(imported.document.kafka.config.at("num.io.threads"), "8");
+    for (const auto* const line :
+         {"num.io.threads=4: a later file", "num.io.threads=2: the broker's file",
+          "ssl.key.password of the controller",
+          "listener INSIDE:", "listener QUORUM:", "the host 10.0.0.1 of listener PLAINTEXT"}) {
+        EXPECT_THAT(imported.left_out, Contains(HasSubstr(line)));
+    }
+    EXPECT_THAT(imported.left_out, Not(Contains(HasSubstr("hunter2"))));
+}
+
 TEST(ImportMeaning, ReadsWhatJavaReads) {
     for (const auto* text : {"num.partitions: 3\r\n", "  num.partitions 3",
                              "# Gr\xf6\xdf"

@@ -136,8 +136,47 @@ spec:
                                     "", imported));
     EXPECT_THAT(imported.declared.topics.at(0).config, ElementsAre(::testing::Key("retention.ms")));
     EXPECT_THAT(imported.left_out,
-                ElementsAre(HasSubstr("spec.partitons"), HasSubstr("message.format.version"),
-                            HasSubstr("throttled.replicas")));
+                ElementsAre(HasSubstr("message.format.version"), HasSubstr("throttled.replicas"),
+                            HasSubstr("spec.partitons")));
+}
+
+TEST(DeclarationImport, NamesTheRestOfBitnamisValuesWithoutTheirSecrets) {
+    ImportedDeclarations imported;
+    ASSERT_TRUE(import_declarations(R"(extraConfig: |
+  message.max.bytes=8000000
+  ssl.key.password=hunter2
+broker: {replicaCount: 5, overrideConfiguration: {log.retention.hours: 2160}}
+sasl: {client: {users: [shop], passwords: [hunter2]}}
+provisioning:
+  enabled: true
+  preScript: echo
+  topics: [{name: scans, partitions: 3, replicas: 3}]
+)",
+                                    "", imported));
+    EXPECT_THAT(imported.left_out,
+                ElementsAre(HasSubstr("extraConfig (message.max.bytes, ssl.key.password)"),
+                            HasSubstr("broker.overrideConfiguration (log.retention.hours)"),
+                            HasSubstr("broker.replicaCount:"), HasSubstr("sasl:"),
+                            HasSubstr("provisioning.preScript:"),
+                            HasSubstr("provisioning.topics[0].replicas:")));
+    EXPECT_THAT(imported.left_out, ::testing::Each(::testing::Not(HasSubstr("hunter2"))));
+}
+
+TEST(DeclarationImport, NamesNestedFieldsOfAUserAndGuessesNoPermission) {
+    const auto user = [](const std::string& rule) {
+        return "kind: KafkaUser\nmetadata: {name: a}\nspec:\n  partitions: 3\n"
+               "  authentication: {type: oauth}\n  authorization: {type: simple, acls: [" +
+               rule + "]}";
+    };
+    ImportedDeclarations imported;
+    ASSERT_TRUE(import_declarations(
+        user("{resource: {type: topic, name: t}, operation: Read, hosts: [10.0.0.1]}"), "",
+        imported));
+    EXPECT_THAT(imported.left_out,
+                ElementsAre(HasSubstr("authentication oauth"), HasSubstr("spec.partitions"),
+                            HasSubstr("spec.authorization.acls[0].hosts")));
+    EXPECT_FALSE(
+        import_declarations(user("{resource: {type: cluster}, type: Deny}"), "", imported));
 }
 
 TEST(DeclarationImport, UsesBitnamisDefaults) {
