@@ -6,6 +6,8 @@
 #include <array>
 #include <utility>
 
+#include "common/base/text.hpp"
+#include "coordinator/operations/incomplete.hpp"
 #include "coordinator/operations/kinds.hpp"
 #include "coordinator/operations/pool_change.hpp"
 #include "coordinator/operations/stalls.hpp"
@@ -191,7 +193,13 @@ void enter_stage(Operation& operation, StageRecord& record, const Stage& stage, 
 void complete_if_finished(Operation& operation, WallTime at) {
     if (operation.staged->current() == nullptr) {
         set_turns(operation, Turn::done, at);
-        apply(operation, OperationEvent::complete, at, {});
+        std::vector<std::string> undone;
+        for (const auto& stage : operation.staged->stages) {
+            if (stage.state == StageState::skipped) {
+                undone.insert(undone.end(), stage.items.begin(), stage.items.end());
+            }
+        }
+        complete_except(operation, at, join(undone, "; "));
     }
 }
 

@@ -171,11 +171,14 @@ Decision roll_found_nodes(const StageInput& input, std::string_view action,
     return run_child(input, std::move(roll), patience);
 }
 
-// A restart that would make a partition unavailable is left to the operator.
+// A restart that would make a partition unavailable is left to the operator. The items of a skipped
+// stage make the operation incomplete.
 Decision skip_if_refused(const StageInput& input, const Decision& roll, const std::string& notice) {
-    return roll.verb == Decision::Verb::fail && input.child == nullptr
-               ? Decision::skip(notice + ": " + roll.message)
-               : roll;
+    if (roll.verb != Decision::Verb::fail || input.child != nullptr) {
+        return roll;
+    }
+    return {
+        .verb = Decision::Verb::skip, .message = notice + ": " + roll.message, .items = {notice}};
 }
 
 Decision update_replication_defaults(const StageInput& input) {
@@ -200,7 +203,7 @@ Decision update_bootstrap_servers(const StageInput& input) {
         }
     }
     return skip_if_refused(input, restart_dependent_brokers(input),
-                           "warning: some brokers depend on the first controller until you run "
+                           "some brokers depend on the first controller until you run "
                            "`ballast roll --role kafka`, because their restart was refused");
 }
 

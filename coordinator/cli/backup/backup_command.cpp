@@ -6,6 +6,7 @@
 #include <cstdio>
 
 #include "common/base/files.hpp"
+#include "common/base/text.hpp"
 #include "coordinator/cli/backup/backup_options.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/errors.hpp"
@@ -121,10 +122,15 @@ Result<void> create_backup(const Reader& read, const ClusterChoice& choice, Term
                       SystemClock().wall()));
     TRY(const auto bytes, encode_backup(snapshot.backup, passphrase));
     TRY_VOID(write_backup(read, bytes, terminal));
+    report_backup(read.argument(), snapshot.backup, !passphrase.empty(), terminal);
+    // --without-journal asks for no more than this host has.
+    if (!snapshot.warnings.empty() && !read.flag("without-journal")) {
+        return fail(ErrorKind::io, "the file was written, but " + join(snapshot.warnings, "; and "),
+                    "INCOMPLETE");
+    }
     for (const auto& warning : snapshot.warnings) {
         print_warning(terminal, warning);
     }
-    report_backup(read.argument(), snapshot.backup, !passphrase.empty(), terminal);
     return {};
 }
 
@@ -155,12 +161,13 @@ CommandSpec backup_spec() {
                     result_output()},
         .examples = {{"ballast backup demo.backup --passphrase-file passphrase.txt",
                       "Create an encrypted backup"}},
-        .exit_codes = {{0, "the backup was written"},
-                       {1, "the backup could not be written, or the cluster does not exist"},
-                       {3, "the coordinator has the journal and is unreachable"},
-                       {4,
-                        "refused: FILE exists, an operation is running, or the cluster runs in "
-                        "Kubernetes"}}};
+        .exit_codes = {
+            {0, "the backup was written"},
+            {1, "the backup could not be written or is incomplete, or the cluster does not exist"},
+            {3, "the coordinator has the journal and is unreachable"},
+            {4,
+             "refused: FILE exists, an operation is running, or the cluster runs in "
+             "Kubernetes"}}};
 }
 
 }  // namespace

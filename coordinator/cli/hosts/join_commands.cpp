@@ -60,20 +60,17 @@ int run_join_token_revoke(const Reader& /*read*/, const ClusterChoice& choice, T
     return kExitDone;
 }
 
-JoinOptions read_host_options(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    if (const auto warning = passing_java_warning(read.text("java-home").value_or(""));
-        !warning.empty()) {
-        print_warning(terminal, warning);
-    }
-    return {.host = read.text("host-name").value_or(""),
-            .address = read.text("address").value_or(""),
-            .rack = read.text("rack").value_or(""),
-            .user = read.text("user").value_or(""),
-            .kafka_home = read.text("kafka-home").value_or(""),
-            .java_home = read.text("java-home").value_or(""),
-            .dir = choice.dir,
-            .creates_user = read.flag("create-user"),
-            .skips_checks = read.flag("skip-checks")};
+Result<JoinOptions> read_host_options(const Reader& read, const ClusterChoice& choice) {
+    TRY_VOID(check_java_home_lasts(read.text("java-home").value_or("")));
+    return JoinOptions{.host = read.text("host-name").value_or(""),
+                       .address = read.text("address").value_or(""),
+                       .rack = read.text("rack").value_or(""),
+                       .user = read.text("user").value_or(""),
+                       .kafka_home = read.text("kafka-home").value_or(""),
+                       .java_home = read.text("java-home").value_or(""),
+                       .dir = choice.dir,
+                       .creates_user = read.flag("create-user"),
+                       .skips_checks = read.flag("skip-checks")};
 }
 
 void report_joined(const JoinOutcome& joined, Terminal& terminal) {
@@ -112,10 +109,13 @@ int run_join(const Reader& read, const ClusterChoice& choice, Terminal& terminal
     if (!token) {
         return report_error(terminal, token.error());
     }
-    auto options = read_host_options(read, choice, terminal);
-    options.url = read.argument();
-    options.token = *token;
-    const auto joined = join_cluster(options);
+    auto options = read_host_options(read, choice);
+    if (!options) {
+        return report_error(terminal, options.error());
+    }
+    options->url = read.argument();
+    options->token = *token;
+    const auto joined = join_cluster(*options);
     if (!joined) {
         return report_error(terminal, joined.error());
     }
@@ -131,7 +131,7 @@ Result<void> init_first_host(const Reader& read, const ClusterChoice& choice, Te
     }
     auto& wanted = reading.document;
     wanted.name = !choice.name.empty() ? choice.name : file.cluster.empty() ? "demo" : file.cluster;
-    const auto options = read_host_options(read, choice, terminal);
+    TRY(const auto options, read_host_options(read, choice));
     TRY(const auto joined,
         init_cluster(wanted, options, read.integer("hosts").value_or(fewest_hosts(wanted))));
     terminal.write(

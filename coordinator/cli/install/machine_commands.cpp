@@ -158,9 +158,8 @@ int run_coordinator_move(const Reader& read, const ClusterChoice& choice, Termin
 }
 
 int run_node_install(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    if (const auto warning = passing_java_warning(read.text("java-home").value_or(""));
-        !warning.empty()) {
-        print_warning(terminal, warning);
+    if (const auto lasts = check_java_home_lasts(read.text("java-home").value_or("")); !lasts) {
+        return report_error(terminal, lasts.error());
     }
     const auto made = install_machine({.archive = read.argument(),
                                        .user = read.text("user").value_or(""),

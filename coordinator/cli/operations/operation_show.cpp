@@ -13,6 +13,7 @@
 #include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/operations/incomplete.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -47,14 +48,17 @@ class Watch {
             return end.error();
         }
         const auto state = (*end)["state"].asString();
-        if (state == "DONE" || state == wanted_state || is_moving(*end)) {
+        const bool is_incomplete = (*end)["code"] == coordinator::kIncomplete;
+        if (!is_incomplete && (state == "DONE" || state == wanted_state || is_moving(*end))) {
             return kExitDone;
         }
         const auto message = (*end)["message"].asString();
-        terminal_.failure() = {.message = fmt::format("{} is {}{}", id_, to_lower(state),
-                                                      message.empty() ? "" : ": " + message),
-                               .code = (*end)["code"].asString(),
-                               .next = "ballast operations explain " + id_};
+        terminal_.failure() = {
+            .message =
+                fmt::format("{} is {}{}", id_, is_incomplete ? "incomplete" : to_lower(state),
+                            message.empty() ? "" : ": " + message),
+            .code = (*end)["code"].asString(),
+            .next = "ballast operations explain " + id_};
         return kExitNo;
     }
 

@@ -22,6 +22,7 @@
 #include "coordinator/cli/topics/api_answers.hpp"
 #include "coordinator/cli/up/up.hpp"
 #include "coordinator/contract/codec.hpp"
+#include "coordinator/operations/incomplete.hpp"
 #include "coordinator/state/cluster_index.hpp"
 #include "coordinator/state/helm_release.hpp"
 
@@ -155,7 +156,8 @@ int carry_out_scale(const ScaleOptions& options, const Json::Value& request,
                                     .waiting = waiting,
                                     .is_enough = waiting.choice ? IsEnough() : is_rebalancing},
                                    choice, terminal);
-    if (code != kExitDone || !waiting.waits()) {
+    if ((code != kExitDone && terminal.failure().code != coordinator::kIncomplete) ||
+        !waiting.waits()) {
         return code;
     }
     if (const auto written = write_bundles_to_remove(plan, options.placement, folder, terminal);
@@ -177,7 +179,7 @@ int carry_out_scale(const ScaleOptions& options, const Json::Value& request,
             "the new brokers have no replicas yet; to move some to them, run `ballast "
             "rebalance`\n");
     }
-    return kExitDone;
+    return code;
 }
 
 Result<Json::Value> plan_scale(const ScaleOptions& options, const Json::Value& request,
@@ -308,7 +310,9 @@ CommandSpec scale_spec() {
                       "Add a broker to a cluster on several hosts"}},
         .exit_codes = {
             {0, "scaling is done; without --wait, replicas may still be moving to the new brokers"},
-            {1, "the operation halted, or was paused, cancelled or no longer watched"},
+            {1,
+             "the operation halted, was paused, cancelled or no longer watched, or left out a "
+             "restart that was not safe"},
             {3, kNoCoordinator},
             {4, kOperationRefused},
             {5, "--timeout expired; the operation continues"}}};

@@ -26,11 +26,8 @@ Result<void> hear_coordinator(ClusterStart& start, const UpOptions& options, Ste
         const auto problem = fmt::format("the coordinator is not responding: {}; see {}",
                                          coordinator.error().message,
                                          start.folder().coordinator().agent_log().string());
-        if (owes_declarations) {
-            return fail(ErrorKind::unreachable, "the declarations are not applied: " + problem);
-        }
-        print_warning(terminal, "all nodes are ready, but " + problem);
-        return {};
+        return fail(ErrorKind::unreachable,
+                    (owes_declarations ? "the declarations are not applied: " : "") + problem);
     }
     auto declared = has_declarations ? await_declarations(*coordinator, clock, deadline, broken_off)
                                      : Result<void>();

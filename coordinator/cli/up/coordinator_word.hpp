@@ -11,8 +11,8 @@
 
 namespace ballast::cli {
 
-// Prints the verdict. Brokers serve without the coordinator, so this fails only if the command was
-// given a file whose declarations are not all applied. Errors: as await_declarations().
+// Prints the verdict. Errors: unreachable if the coordinator does not respond; as
+// await_declarations() if the command was given a file.
 Result<void> hear_coordinator(ClusterStart& start, const UpOptions& options, SteadyTime deadline,
                               Terminal& terminal, const std::function<bool()>& broken_off);
 

@@ -61,6 +61,7 @@ class Up {
     SteadyTime begin_;
     std::size_t places_ = start_places(std::thread::hardware_concurrency());
     bool has_coordinator_ = false;
+    std::vector<std::string> undone_;  // The nodes serve without this, so they are still started.
     std::optional<Error> lost_quorum_;
     Json::Value node_results_{Json::arrayValue};
 
@@ -183,7 +184,7 @@ int Up::renew_certificates() {
         return fail_with(made.error());
     }
     if (!made) {
-        print_warning(terminal_, "cannot renew certificates: " + made.error().message);
+        undone_.push_back("the certificates were not renewed: " + made.error().message);
     } else if (*made != 0) {
         phase("certificates", fmt::format("{} issued", *made), since);
     }
@@ -257,7 +258,7 @@ void Up::start_coordinator() {
     const auto coordinator = start_.start_coordinator();
     has_coordinator_ = coordinator.has_value();
     if (!coordinator) {
-        print_warning(terminal_, "cannot start the coordinator: " + coordinator.error().message);
+        undone_.push_back("the coordinator did not start: " + coordinator.error().message);
     }
 }
 
@@ -280,7 +281,7 @@ WaitResult Up::wait_for(std::vector<WaitedNode> nodes) {
                     .on_born =
                         [this] {
                             if (const auto born = start_.record_birth(); !born) {
-                                print_warning(terminal_, born.error().message);
+                                undone_.push_back(born.error().message);
                             }
                         },
                     .places = places_,
@@ -389,12 +390,16 @@ int Up::finish(const WaitResult& result) {
         }
         terminal_.write(fmt::format("{} in {}\n", terminal_.paint(Colour::green, "ready"), took));
         terminal_.write(next_steps_after_up(start_.name(), start_.nodes(), start_.document()));
-        return kExitDone;
+        const auto but = "all nodes are ready, but " + join(undone_, "; and ");
+        return undone_.empty() ? kExitDone : fail_with({ErrorKind::io, but, "INCOMPLETE"});
     }
     for (const auto& node : result.nodes) {
         if (!is_ready(node)) {
             explain_node(node, start_, processes_, terminal_);
         }
+    }
+    for (const auto& problem : undone_) {
+        print_problem(terminal_, problem);
     }
     for (const auto& lost : start_.lost_nodes()) {
         print_warning(terminal_,

@@ -106,8 +106,12 @@ CommandSpec up_spec() {
              {"ballast up --file cluster.yaml", "Start the cluster that the file describes"}},
         .exit_codes = {
             {0, "all nodes are ready, and the declarations in --file are applied"},
-            {1, "a node is not ready"},
-            {3, "a JVM lost its ballast-init, and the impact of restarting it is unknown"},
+            {1,
+             "a node is not ready, the coordinator did not start, or a certificate was not "
+             "renewed"},
+            {3,
+             "the coordinator does not respond, or a JVM lost its ballast-init and the impact of "
+             "restarting it is unknown"},
             {4,
              "refused: the running cluster differs, the file is outdated, a change was not "
              "confirmed, a declaration was refused, restarting such a JVM is unsafe, or the "

@@ -117,17 +117,19 @@ int parse_java_version_output(std::string_view output) {
                : java_feature_version(output.substr(mark + kMark.size()));
 }
 
-std::string passing_java_warning(const std::filesystem::path& home,
-                                 const std::filesystem::path& machine) {
+Result<void> check_java_home_lasts(const std::filesystem::path& home,
+                                   const std::filesystem::path& machine) {
     const auto java =
         home.empty() ? Java{} : require_lasting_java(home, machine, "").value_or(Java{});
-    return java.home.parent_path() != machine || java.home == home ||
-                   !java.home.filename().string().starts_with("jre-")
-               ? ""
-               : fmt::format(
-                     "the next update of Java removes {}, and the nodes cannot start then; "
-                     "use --java-home {}",
-                     home.string(), java.home.string());
+    if (java.home.parent_path() != machine || java.home == home ||
+        !java.home.filename().string().starts_with("jre-")) {
+        return {};
+    }
+    return fail(
+        ErrorKind::refused,
+        fmt::format("nothing was changed: the next update of Java removes {}, and the nodes "
+                    "could not start then; use --java-home {}, which is the same Java",
+                    home.string(), java.home.string()));
 }
 
 Result<Java> find_java(const JavaChoices& choices) {

@@ -39,8 +39,8 @@ struct JavaChoices {
 // where the home has no `release` file. Errors: not_found, with what to do.
 Result<Java> find_java(const JavaChoices& choices);
 
-// For a --java-home that names one of Red Hat's versioned directories. It is empty for any other.
-std::string passing_java_warning(const std::filesystem::path& home,
-                                 const std::filesystem::path& machine = JavaChoices{}.machine);
+// Errors: refused, for a --java-home that names one of Red Hat's versioned directories.
+Result<void> check_java_home_lasts(const std::filesystem::path& home,
+                                   const std::filesystem::path& machine = JavaChoices{}.machine);
 
 }  // namespace ballast

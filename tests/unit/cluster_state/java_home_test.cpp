@@ -101,8 +101,10 @@ TEST_F(FindJava, PrefersTheLinksThatSurviveRedHatsUpdates) {
     EXPECT_EQ(find({})->home, machine_ / "jre-17");
     const ScopedVariable variable("JAVA_HOME", newer.c_str());
     EXPECT_EQ(find({})->home, machine_ / "jre-21");
-    EXPECT_THAT(passing_java_warning(newer, machine_), HasSubstr("jre-21"));
-    EXPECT_EQ(passing_java_warning(machine_ / "jre-21", machine_), "");
+    const auto passing = check_java_home_lasts(newer, machine_);
+    ASSERT_FALSE(passing);
+    EXPECT_THAT(passing.error().message, HasSubstr("jre-21"));
+    EXPECT_TRUE(check_java_home_lasts(machine_ / "jre-21", machine_));
 }
 
 TEST_F(FindJava, AsksAJavaWithoutAReleaseFile) {

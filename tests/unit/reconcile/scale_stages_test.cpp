@@ -238,7 +238,7 @@ TEST_F(ScaleStages, BrokersThatKnowOneControllerRestartOnceTheirAgentsKnowAll) {
     EXPECT_THAT(step().value().child.value().work.options.nodes, ElementsAre("kafka-1"));
 }
 
-TEST_F(ScaleStages, AControllerScaleOutSucceedsWithAWarningIfTheRestartIsRefused) {
+TEST_F(ScaleStages, AControllerScaleOutIsIncompleteIfTheRestartIsRefused) {
     grow_from_one_controller();
     note_outcome(memory, step().value(), ActionReport{.items = {"kafka-1"}}, view.now);
     for (int steps = 0; steps < 100 && acts(operation().state); ++steps) {
@@ -248,8 +248,10 @@ TEST_F(ScaleStages, AControllerScaleOutSucceedsWithAWarningIfTheRestartIsRefused
         }
     }
     EXPECT_EQ(operation().state, OperationState::done);
+    EXPECT_EQ(operation().code, "INCOMPLETE");
+    EXPECT_THAT(operation().message, HasSubstr("ballast roll"));
     EXPECT_THAT(to_json(to_json_value(operation())),
-                ::testing::ContainsRegex("warning: .*ballast roll.*orders-0 has one replica"));
+                ::testing::ContainsRegex("ballast roll.*orders-0 has one replica"));
 }
 
 TEST_F(ScaleStages, ANewBrokerThatNeverServesHaltsTheOperation) {
