@@ -77,6 +77,7 @@ void members(auto& json, RotateCertificates& request) {
 void members(auto& json, RotateCa& request) {
     json.if_any("step", request.step);
     json.if_any("allow_unavailable", request.allow_unavailable);
+    json.if_any("accept_irreversible", request.accept_irreversible);
 }
 
 void members(auto& json, RotatePassword& request) {

@@ -98,6 +98,7 @@ struct RotateCa {
     static constexpr std::string_view kKind = "rotate-ca";
     std::optional<std::string> step = {};
     std::optional<bool> allow_unavailable = {};
+    std::optional<bool> accept_irreversible = {};
     using Details = NoDetails;
 };
 

@@ -20,6 +20,9 @@ std::string irreversible_effect(OperationKind kind, const Goal& goal,
         return finalizes ? "This stops ZooKeeper. The migration cannot be reverted afterwards."
                          : "";
     }
+    if (kind == OperationKind::rotate_ca && goal.step == "forget") {
+        return kForgetsAuthority;
+    }
     if (kind != OperationKind::scale) {
         return {};
     }

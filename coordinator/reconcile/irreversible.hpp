@@ -8,6 +8,10 @@
 
 namespace ballast::coordinator {
 
+inline constexpr const char* kForgetsAuthority =
+    "This removes the old CA for good, and clients that still have its certificates cannot "
+    "connect.";
+
 // Says in one sentence what cannot be undone. It is empty if everything can.
 std::string irreversible_effect(OperationKind kind, const Goal& goal,
                                 const document::Document& present);

@@ -14,6 +14,7 @@
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/client/coordinator_absence.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
+#include "coordinator/cli/config/confirm_change.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/operations/run_operation.hpp"
@@ -25,6 +26,7 @@
 #include "coordinator/contract/codec.hpp"
 #include "coordinator/host/client/interrupt_wait.hpp"
 #include "coordinator/platform/hosts/host_nodes.hpp"
+#include "coordinator/reconcile/irreversible.hpp"
 #include "coordinator/reconcile/rotation_stages.hpp"
 #include "coordinator/state/cluster_index.hpp"
 #include "coordinator/state/helm_release.hpp"
@@ -228,6 +230,13 @@ class RotateCommand {
             next);
     }
 
+    // The command takes whichever step is next, so a mere repetition could remove the old CA.
+    Result<void> confirm_step() const {
+        return step_ == AuthorityStep::forget ? confirm_irreversible(coordinator::kForgetsAuthority,
+                                                                     read_.flag("yes"), terminal_)
+                                              : Result<void>();
+    }
+
     // `ballast up` completes a rotation that is interrupted here.
     Result<int> directly() {
         TRY(const auto cluster, direct_cluster(choice_));
@@ -237,6 +246,7 @@ class RotateCommand {
         }
         const Rotation rotation{.step = step_,
                                 .nodes = step_ ? std::vector<std::string>() : read_.texts("node")};
+        TRY_VOID(confirm_step());
         TRY(const auto baseline, read_baseline(cluster, rotation));
         TRY(const int issued, rotate_files(cluster, rotation, baseline));
         for (const auto& [name, node] : baseline) {
@@ -295,9 +305,10 @@ class RotateCommand {
                           "the cluster is not healthy, and later steps of a CA rotation can need "
                           "every node; see `ballast health`");
         }
+        TRY_VOID(confirm_step());
         // The previous step may have ended without this workstation.
         TRY_VOID(follow_authority());
-        return begin_operation(server, request, terminal_);
+        return begin_operation(server, with_irreversible_accepted(request, plan), terminal_);
     }
 
     static std::optional<int> issued_by(const Json::Value& operation) {
@@ -417,6 +428,7 @@ CommandSpec certificates_rotate_spec() {
                           .unavailable_help =
                               "Remove the old CA although a host is down; in Kubernetes, also "
                               "restart brokers with partitions that can never spare a replica"},
+        .confirms = "Confirm the third step of a CA rotation, which removes the old CA",
         .examples = {{"ballast certificates rotate --wait",
                       "Rotate all node certificates and wait until they are in use"},
                      {"ballast certificates rotate --ca", "Start or continue a CA rotation"}},

@@ -21,14 +21,14 @@ apply --set kafka.config.num.io.threads=16
 apply --set kafka.config.num.io.threads=16 --wait --allow-unavailable --supersede --reason x
 upgrade --to 3.9.1 --wait
 upgrade revert
-upgrade finalize
-upgrade finalize --eligible-leaders --reason why
-upgrade finalize --wait, with ZooKeeper
+upgrade finalize --yes
+upgrade finalize --eligible-leaders --reason why --yes
+upgrade finalize --wait --yes, with ZooKeeper
 drift reset num.io.threads --reason why
 scale kafka 4
 scale kafka 4 --wait --no-rebalance --throttle 1MB/s
-scale kafka 2 --remove kafka-2 --purge
-scale controllers 3 --allow-unavailable
+scale kafka 2 --remove kafka-2 --purge --yes
+scale controllers 3 --allow-unavailable --yes
 rebalance
 rebalance --wait --leave kafka-2 --exclude orders --throttle 1MB/s --reason why
 rebalance --topic orders --replication-factor 2 --yes

@@ -40,7 +40,7 @@ ARGUMENTS = {
     "scale": "kafka 2",
     "secrets rotate": "",
     "upgrade": "--to 3.9.1",
-    "upgrade finalize": "",
+    "upgrade finalize": "-y",
     "upgrade revert": "",
 }
 # These call the agents, which the stub lacks.
@@ -110,7 +110,7 @@ class SharedFlags(unittest.TestCase):
         self.assertEqual(self.having("--no-wait"), operations)
         self.assertLessEqual(operations, self.having("--timeout"))
         self.assertEqual(operations - self.having("--reason"), STEERS)
-        without = STEERS | RESTARTS_NOTHING_SAFELY | WITH_AGENTS - {"node restart"}
+        without = STEERS | RESTARTS_NOTHING_SAFELY | WITH_AGENTS - {"node restart", "node stop"}
         self.assertEqual(operations - self.having("--allow-unavailable"), without)
         self.assertEqual(self.having("--yes"), set(), "--yes lacks -y")
 
@@ -149,16 +149,23 @@ class SharedFlags(unittest.TestCase):
         ):
             self.assertEqual((done.returncode, changes), (0, []), line + done.stderr)
 
-    def test_an_irreversible_change_asks_only_on_a_terminal(self):
+    def test_an_irreversible_change_needs_a_confirmation(self):
         for line in IRREVERSIBLE:
             for flags, answer, expected in (
                 ("", "no", (4, 0)),
                 ("", "yes", (0, 1)),
                 ("-y", "no", (0, 1)),
-                ("", None, (0, 1)),
+                ("", None, (4, 0)),
+                ("-y", None, (0, 1)),
             ):
                 done, changes = run_line(f"{line} {flags}", "done", answer)
                 self.assertEqual((done.returncode, len(changes)), expected, (line, flags, answer))
+
+    def test_the_confirmation_reaches_a_coordinator_that_asks_for_it(self):
+        for line in [*IRREVERSIBLE, "migrate finalize"]:
+            for scenario, member in (("irreversible", True), ("done", None)):
+                _, changes = run_line(f"{line} -y", scenario)
+                self.assertIs(changes[0][1].get("accept_irreversible"), member, line)
 
     def test_a_user_stays_without_a_confirmation(self):
         done, _ = run_line("user delete billing -o json", "done", "no")

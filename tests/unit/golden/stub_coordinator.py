@@ -50,7 +50,10 @@ DETAILS = {
 LOSS = {"data_loss": True, "partitions": "orders-0\n", "loss_id": "a1"}
 REFUSAL = {"code": "NOT_SAFE", "message": "orders-0 would be offline"}
 # What becomes of an operation in each scenario. In `resumed`, an earlier one is paused at first.
-ENDS = {"done": "DONE", "refused": "DONE", "halted": "HALTED", "slow": "RUNNING", "resumed": "DONE"}
+# In `irreversible`, the plan asks for a consent, which that of an older coordinator never does.
+ENDS = {"halted": "HALTED", "slow": "RUNNING"} | dict.fromkeys(
+    ("done", "refused", "resumed", "irreversible"), "DONE"
+)
 
 
 def subject_of(request):
@@ -215,7 +218,7 @@ class StubCoordinator(http.server.HTTPServer):
             "node_control": "coordinator",
             "blocked_by": self.request["kind"] + "-1" if self.request else None,
             "refusal": REFUSAL if self.scenario == "refused" else None,
-        }
+        } | ({"irreversible": "This cannot be undone."} if self.scenario == "irreversible" else {})
 
     def change(self, path, body):
         self.changes.append([path, body])

@@ -1,2 +1,2 @@
-ballast_test(reconcile_test SOURCES maintenance_test.cpp scale_stages_test.cpp split_test.cpp
+ballast_test(reconcile_test SOURCES irreversible_test.cpp maintenance_test.cpp scale_stages_test.cpp split_test.cpp
   DEPS ballast_coordinator_reconcile)
