@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/base/bytes.hpp"
+#include "common/base/utf8.hpp"
 
 namespace ballast::agent_api {
 namespace {
@@ -26,6 +27,7 @@ std::vector<Result<std::string>> ask_all(const Agents& agents,
 
 Command make_command(Verb verb, std::string reason) {
     constexpr std::size_t kIdBytes = 8;
+    reason.resize(utf8_prefix(reason, kLongestReason).size());
     return {.id = random_hex(kIdBytes),
             .verb = verb,
             .reason = std::move(reason),

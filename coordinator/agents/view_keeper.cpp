@@ -103,7 +103,8 @@ struct ViewKeeper::State {
 
     bool learnt_since(SteadyTime question) const {
         const auto known = [question](const auto& one) {
-            return !one.silence.empty() || (one.heard && *one.heard >= question);
+            return (!one.silence.empty() && one.silence != kNotPolled) ||
+                   (one.heard && *one.heard >= question);
         };
         return std::ranges::all_of(view.nodes, known) &&
                std::ranges::all_of(view.zookeeper, known) &&

@@ -8,10 +8,14 @@
 #include "coordinator/admin/admin_cluster.hpp"
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/admin/node_choice.hpp"
+#include "coordinator/api/answers.hpp"
 #include "coordinator/api/api_row.hpp"
 #include "coordinator/api/operation_requests.hpp"
+#include "coordinator/api/route_guards.hpp"
+#include "coordinator/operations/kinds.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/generations.hpp"
+#include "coordinator/plan/requested_stop.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -20,46 +24,102 @@ using agent_api::Verb;
 
 struct NodeCommandBody {
     std::string reason;
-    StopPolicy policy = {};
+    bool allow_unavailable = false;
 };
 
 Result<NodeCommandBody> read_node_command(const http::Request& request) {
-    constexpr std::size_t kLongest = 500;
     TRY(const auto root, parse_json(request.body.empty() ? "{}" : request.body));
     const JsonView body(root);
     TRY_VOID(body.only({"reason", "allow_unavailable"}));
-    TRY(const auto reason, body.string_or("reason", "requested through the API"));
-    if (reason.size() > kLongest || !is_line(reason)) {
-        return fail(ErrorKind::invalid, "/reason: must be one line of at most 500 bytes");
-    }
+    TRY(const auto reason, read_reason(body));
     TRY(const bool allow_unavailable, body.boolean_or("allow_unavailable", false));
-    return NodeCommandBody{fmt::format("{} (by {})", reason, request.peer.name),
-                           {.allow_unavailable = allow_unavailable}};
+    return NodeCommandBody{
+        fmt::format("{} (by {})", reason.empty() ? "requested through the API" : reason,
+                    request.peer.name),
+        allow_unavailable};
 }
 
-// After a yes, the node counts as down for other requests, even before the view shows that.
-Result<void> reserve_stop(ApiParts& parts, const ClusterView& view, const std::string& node,
-                          const StopPolicy& policy) {
+struct Reservation {
+    StopRequest stop;
+    bool is_preview = false;
+};
+
+Result<Reservation> read_reservation(const http::Request& request) {
+    TRY(const auto root, parse_json(request.body));
+    const JsonView body(root);
+    TRY_VOID(body.only({"nodes", "restart", "allow_unavailable", "dry_run"}));
+    StopRequest stop;
+    TRY(stop.nodes, body.strings("nodes"));
+    TRY(stop.restarts, body.boolean_or("restart", false));
+    TRY(stop.allow_unavailable, body.boolean_or("allow_unavailable", false));
+    if (stop.nodes.empty()) {
+        return fail(ErrorKind::invalid, "/nodes: must name at least one node");
+    }
+    TRY(const bool is_preview, body.boolean_or("dry_run", false));
+    return Reservation{std::move(stop), is_preview};
+}
+
+// After a yes, the nodes count as down for other requests, even before the view shows that. An
+// operation does not see such a reservation, so none is given while one restarts nodes.
+StopVerdict reserve_stop(ApiParts& parts, const ClusterView& view, const StopRequest& request) {
     for (const auto& operation : std::as_const(parts.operations).book().all()) {
-        if (acts(operation.state)) {
+        if (acts(operation.state) && row_of(operation.work.kind).turns.ends_jvm &&
+            !judge_requested_stop(view, request).is_harmless) {
+            return {.stop = conclude({.nodes = request.nodes,
+                                      .blockers = {{.code = "OPERATION_ACTIVE",
+                                                    .message = fmt::format(
+                                                        "{0} is restarting nodes; let it finish, "
+                                                        "or run `ballast operations pause {0}`",
+                                                        operation.id)}}})};
+        }
+    }
+    return parts.departures.reserve(view, request, parts.clock.steady());
+}
+
+boost::asio::awaitable<http::Response> post_stop_reservation(ApiParts& parts,
+                                                             http::Request request) {
+    const auto wanted = read_reservation(request);
+    if (!wanted) {
+        co_return http::error_response(wanted.error());
+    }
+    co_await parts.catch_up();
+    const auto view = parts.view();
+    if (!view) {
+        co_return no_view();
+    }
+    const auto verdict = wanted->is_preview ? judge_requested_stop(*view, wanted->stop)
+                                            : reserve_stop(parts, *view, wanted->stop);
+    Json::Value out;
+    out["may_stop"] =
+        may_stop_answer(*view, {parts.clock.steady(), parts.clock.wall()}, verdict.stop);
+    out["harmless"] = verdict.is_harmless;
+    out["excusable"] = verdict.is_excusable;
+    out["settling"] = verdict.is_settling;
+    co_return http::json_response(out);
+}
+
+Result<void> check_and_reserve(ApiParts& parts, const ClusterView& view,
+                               const StopRequest& request) {
+    for (const auto& operation : std::as_const(parts.operations).book().all()) {
+        if (acts(operation.state) && !judge_requested_stop(view, request).is_harmless) {
             return fail(ErrorKind::refused,
                         fmt::format("{} is running; let it finish or pause it first", operation.id),
                         "OPERATION_ACTIVE");
         }
     }
-    auto verdict = may_stop(view, {&node, 1}, policy);
-    if (verdict.answer == Answer::yes) {
-        verdict = parts.departures.ask(view, node, parts.clock.steady());
-    }
+    const auto [verdict, is_harmless, is_excusable, is_settling] =
+        reserve_stop(parts, view, request);
     if (verdict.answer == Answer::yes) {
         return {};
     }
-    auto message = node + " cannot be stopped safely now";
+    auto message = request.nodes.front() + " cannot be stopped safely now";
     for (const auto& blocker : verdict.blockers) {
         message += fmt::format("; {} ({})", blocker.message, blocker.code);
     }
-    return fail(ErrorKind::refused, message,
-                verdict.answer == Answer::no ? "NOT_SAFE" : "NOT_KNOWN");
+    return fail(
+        ErrorKind::refused,
+        message + (is_excusable ? "; set /allow_unavailable to true to accept that downtime" : ""),
+        verdict.answer == Answer::no ? "NOT_SAFE" : "NOT_KNOWN");
 }
 
 Result<agent_api::Command> checked_node_command(ApiParts& parts, Verb verb, const std::string& name,
@@ -73,7 +133,8 @@ Result<agent_api::Command> checked_node_command(ApiParts& parts, Verb verb, cons
     TRY_VOID(check_state_current(*view));  // Agents do not fence an operator's certificate.
     auto command = agent_api::make_command(verb, body.reason);
     if (verb == Verb::stop) {
-        TRY_VOID(reserve_stop(parts, *view, name, body.policy));
+        TRY_VOID(check_and_reserve(parts, *view,
+                                   {.nodes = {name}, .allow_unavailable = body.allow_unavailable}));
         if (node->stores_stop_purpose) {
             command.stopped_for = "";
         }
@@ -141,7 +202,8 @@ std::vector<ApiOperation> make_node_rows(ApiParts& parts) {
     std::vector rows{
         api_row(
             parts, "POST", "/v1/nodes/{name}/stop", post_node_command<Verb::stop>, "stopNode",
-            "Stops a node and keeps it stopped. It is refused unless `/v1/may-stop` answers "
+            "Stops a node and keeps it stopped. If the node serves somebody, that is refused "
+            "unless `/v1/may-stop` answers "
             "yes and no operation is running; `allow_unavailable` excuses what can never be spared",
             "NodeCommand"),
         api_row(parts, "POST", "/v1/nodes/{name}/start", post_node_command<Verb::start>,
@@ -163,6 +225,15 @@ std::vector<ApiOperation> make_node_rows(ApiParts& parts) {
         row.refusals = {409, 502};
         row.route.deadline = std::chrono::seconds{30};
     }
+    auto& reservation = rows.emplace_back(
+        api_row(parts, "POST", "/v1/stop-reservations", post_stop_reservation, "reserveStop",
+                "Checks a stop or restart that the caller sends to the agents itself, as `ballast "
+                "node stop` does. After a yes, the nodes count as down for other requests, for 35 "
+                "seconds if they keep serving",
+                "StopVerdict"));
+    reservation.body = "StopReservationRequest";
+    reservation.needs_view = true;
+    reservation.refusals = {};
     return rows;
 }
 

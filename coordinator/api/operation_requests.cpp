@@ -7,6 +7,7 @@
 #include <limits>
 #include <utility>
 
+#include "common/agent_api/command.hpp"
 #include "common/base/json.hpp"
 #include "common/base/json_range.hpp"
 #include "common/base/text.hpp"
@@ -19,7 +20,6 @@
 namespace ballast::coordinator {
 namespace {
 
-constexpr std::size_t kLongestReason = 500;
 constexpr std::size_t kLongestPath = 4096;
 constexpr int kLeastDeadline = 30;
 constexpr int kMostDeadline = 86'400;
@@ -93,8 +93,6 @@ Result<Work> read_work(const Json::Value& root) {
     work.options.max_parallel = 1;
     if (*kind == OperationKind::agent_upgrade) {
         TRY(work.agent, read_agent(view));
-    } else {
-        work.options.allow_unavailable = true;  // who names a node means it
     }
     return work;
 }
@@ -191,9 +189,9 @@ bool is_line(std::string_view text) {
 
 Result<std::string> read_reason(const JsonView& view) {
     TRY(auto reason, view.string_or("reason", ""));
-    if (utf8_length(reason) > kLongestReason || !is_line(reason)) {
-        return wrong(
-            fmt::format("/reason: must be one line of at most {} characters", kLongestReason));
+    if (utf8_length(reason) > agent_api::kLongestReason || !is_line(reason)) {
+        return wrong(fmt::format("/reason: must be one line of at most {} characters",
+                                 agent_api::kLongestReason));
     }
     return reason;
 }

@@ -28,6 +28,20 @@
 namespace ballast::coordinator {
 namespace {
 
+// Waiting would never remove these blockers, and only `allow_unavailable` does.
+std::vector<Blocker> lasting_blockers(const ClusterView& view, RollOptions options) {
+    if (std::exchange(options.allow_unavailable, true)) {
+        return {};
+    }
+    const auto others = plan_roll(view, options).refused;
+    options.allow_unavailable = false;
+    auto blockers = plan_roll(view, options).refused;
+    std::erase_if(blockers, [&](const Blocker& blocker) {
+        return blocker.unknown || std::ranges::count(others, blocker.code, &Blocker::code) > 0;
+    });
+    return blockers;
+}
+
 // Each node alone, in the order in which they are named. Whether the cluster can spare it now is
 // asked when its turn comes.
 template <bool ends_jvm, int seconds>
@@ -50,6 +64,9 @@ RollPlan one_by_one(const ClusterView& view, const RollOptions& options) {
         } else {
             plan.batches.push_back({.nodes = {name}, .why = {}});
         }
+    }
+    if (ends_jvm) {
+        std::ranges::move(lasting_blockers(view, options), std::back_inserter(plan.refused));
     }
     plan.expected = std::chrono::seconds{seconds} * plan.batches.size();
     return plan;

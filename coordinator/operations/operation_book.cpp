@@ -250,6 +250,11 @@ std::expected<OperationBook::Begun, Refusal> OperationBook::begin(const Operatio
                       request.work.kind == OperationKind::drain
                           ? "these nodes cannot be drained"
                           : "not every node can be restarted safely in the current cluster state");
+        auto allowing = request.work.options;
+        if (!std::exchange(allowing.allow_unavailable, true) &&
+            row_of(request.work.kind).plan(view, allowing).refused.empty()) {
+            told.error.message += "; --allow-unavailable accepts this downtime";
+        }
         told.blockers = plan.refused;
         return std::unexpected(std::move(told));
     }

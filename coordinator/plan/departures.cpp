@@ -67,7 +67,9 @@ void Departures::forget(const ClusterView& view, SteadyTime now) {
         const bool is_back = node != nullptr && node->ready && node->heard > leaver.let_go &&
                              node->incarnation != leaver.incarnation;
         const bool is_removed = node == nullptr && is_known_to_be_empty(view, name);
-        return is_back || is_removed || now - *leaver.let_go > kForget;
+        const bool has_lapsed = leaver.is_reserved && node != nullptr && node->state == "SERVING" &&
+                                node->heard > *leaver.let_go + kReservationLapses;
+        return is_back || is_removed || has_lapsed || now - *leaver.let_go > kForget;
     });
 }
 
@@ -95,6 +97,29 @@ bool Departures::lets_other_go(const ClusterView& view, const std::string& node,
         leavers_, [&](const auto& entry) { return entry.first != node && entry.second.let_go; });
 }
 
+StopVerdict Departures::reserve(const ClusterView& view, const StopRequest& request,
+                                SteadyTime now) {
+    forget(view, now);
+    std::vector<std::string> leaving;
+    for (const auto& [name, leaver] : leavers_) {
+        const auto* const node = find_node(view, name);
+        // The view shows it once the node has no JVM.
+        if (leaver.let_go && std::ranges::count(request.nodes, name) == 0 && node != nullptr &&
+            (node->ready || !node->incarnation.empty())) {
+            leaving.push_back(name);
+        }
+    }
+    auto verdict = judge_requested_stop(view, request, leaving);
+    for (const auto& name :
+         verdict.stop.answer == Answer::yes ? request.nodes : std::vector<std::string>()) {
+        leavers_[name] = {.asked = now,
+                          .incarnation = find_node(view, name)->incarnation,
+                          .let_go = now,
+                          .is_reserved = true};
+    }
+    return verdict;
+}
+
 MayStop Departures::ask(const ClusterView& view, const std::string& node, SteadyTime now) {
     forget(view, now);
     const auto* const self = find_node(view, node);
@@ -106,6 +131,7 @@ MayStop Departures::ask(const ClusterView& view, const std::string& node, Steady
     }
     auto& leaver = leavers_[node];
     leaver.asked = now;
+    leaver.is_reserved = false;
     leaver.incarnation = self == nullptr ? "" : self->incarnation;
     if (const auto brokers = brokers_before(view, node); !brokers.empty()) {
         MayStop no{.answer = Answer::no, .nodes = {node}, .blockers = {}, .costs = {}};

@@ -10,6 +10,7 @@
 
 #include "common/base/clock.hpp"
 #include "coordinator/plan/may_stop.hpp"
+#include "coordinator/plan/requested_stop.hpp"
 
 namespace ballast::coordinator {
 
@@ -18,6 +19,10 @@ class Departures {
     // May this node, which asks again each second, end now? Who got a yes counts as gone until it
     // is back, or for kForget: the view is a second behind.
     MayStop ask(const ClusterView& view, const std::string& node, SteadyTime now);
+
+    // The same for an administrator's request. Its yes also lapses if the node still serves when a
+    // command to its agent would have expired.
+    StopVerdict reserve(const ClusterView& view, const StopRequest& request, SteadyTime now);
 
     // Whether a node other than this one got a yes, and is not known to be back.
     bool lets_other_go(const ClusterView& view, const std::string& node, SteadyTime now);
@@ -30,12 +35,14 @@ class Departures {
 
     static constexpr std::chrono::minutes kForget{5};
     static constexpr std::chrono::seconds kStillAsks{10};
+    static constexpr std::chrono::seconds kReservationLapses{35};
 
   private:
     struct Leaver {
         SteadyTime asked;         // last
         std::string incarnation;  // of its JVM then
         std::optional<SteadyTime> let_go;
+        bool is_reserved = false;
     };
     std::map<std::string, Leaver> leavers_;
     std::set<std::string> released_;

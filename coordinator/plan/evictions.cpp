@@ -53,7 +53,9 @@ int eviction_budget(const ClusterView& view, Role role) {
     const auto can_go = [&](const NodeView* node) {
         const bool has_own_rules =
             role != Role::kafka || node == nodes.front() || find_voter(view, node->id) != nullptr;
-        return has_own_rules ? may_evict(view, *node) : node_blockers(view, *node).empty();
+        return has_own_rules ? may_evict(view, *node)
+                             : node_blockers(view, *node).empty() &&
+                                   remote_index_blockers(view, *node).empty();
     };
     return std::ranges::all_of(nodes, can_go) && (role != Role::kafka || spares_any_replica(view))
                ? 1

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "common/agent_api/symptoms.hpp"
 #include "coordinator/plan/evidence.hpp"
 
 namespace ballast::coordinator {
@@ -56,6 +57,11 @@ RollPlan plan_apply(const ClusterView& view, const RollOptions& options) {
                 is_repair || is_crashing(view, *node) || (node->crashed && is_failing(view, *node));
         }
     }
+    // The change may be what lets a broker reach that index. Such a broker restarts first.
+    is_repair = is_repair || (!plan.refused.empty() &&
+                              std::ranges::all_of(plan.refused, [](const Blocker& blocker) {
+                                  return blocker.code == agent_api::kRemoteIndexLoading;
+                              }));
     // A missing --allow-unavailable has nothing to do with a crash.
     changing.allow_unavailable = true;
     if (!is_repair || (failing.nodes.empty() && plan_roll(view, changing).refused.empty())) {

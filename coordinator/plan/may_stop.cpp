@@ -66,6 +66,12 @@ MayStop may_stop_brokers(const ClusterView& view, const std::vector<const NodeVi
             result.blockers.push_back(std::move(blocker));  // else the stop itself may mend that
         }
     }
+    for (const auto* const node : nodes) {
+        if (auto blockers = remote_index_blockers(view, *node); !blockers.empty()) {
+            append(result.blockers, std::move(blockers));
+            break;
+        }
+    }
     auto controllers = may_stop_controllers(view, result.nodes, policy);
     append(result.blockers, std::move(controllers.blockers));
     const bool by_kafka = nodes.size() == 1 && kafka_speaks_for(view, *nodes.front());

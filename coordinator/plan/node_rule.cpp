@@ -102,6 +102,25 @@ std::vector<Blocker> broker_blockers(const ClusterView& view, bool by_role) {
     return blockers;
 }
 
+std::vector<Blocker> remote_index_blockers(const ClusterView& view, const NodeView& broker) {
+    std::vector<Blocker> blockers;
+    for (const auto& other : view.nodes) {
+        // Once the symptom is a warning, Kafka has let the broker live long past its own limit.
+        const auto* const loading = find_symptom(other, agent_api::kRemoteIndexLoading);
+        if (loading != nullptr && loading->severity == agent_api::kInformation &&
+            other.state == "SERVING" && find_symptom(broker, loading->code) == nullptr) {
+            blockers.push_back(
+                {.code = loading->code,
+                 .message = fmt::format("{} has not loaded the index of tiered storage yet, and "
+                                        "Kafka ends a broker that cannot reach that index",
+                                        other.name),
+                 .node = other.name,
+                 .unknown = true});
+        }
+    }
+    return blockers;
+}
+
 std::string_view harm_to(const PartitionView& partition, const MinIsr& min_isr,
                          const BrokerSet& stopped, const BrokerSet& alive, int spare) {
     ReplicaSet lost = 0;

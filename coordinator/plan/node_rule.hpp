@@ -25,6 +25,10 @@ std::vector<Blocker> node_blockers(const ClusterView& view, const NodeView& node
 // With `by_role`, a majority of the dedicated controllers or ZooKeeper servers is enough.
 std::vector<Blocker> broker_blockers(const ClusterView& view, bool by_role = false);
 
+// Kafka ends a started broker that cannot reach the index of tiered storage, although it is in sync
+// until then. So no other broker stops meanwhile, unless that one waits for the index too.
+std::vector<Blocker> remote_index_blockers(const ClusterView& view, const NodeView& broker);
+
 // The code of what is wrong with stopping these brokers together; empty: the partition spares them.
 std::string_view harm_to(const PartitionView& partition, const MinIsr& min_isr,
                          const BrokerSet& stopped, const BrokerSet& alive, int spare);

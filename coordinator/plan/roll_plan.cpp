@@ -189,6 +189,7 @@ class Roll {
             std::ranges::copy_if(common, std::back_inserter(blockers), [&](const Blocker& blocker) {
                 return blocker.node != node->name;  // its own restart may mend that
             });
+            std::ranges::move(remote_index_blockers(view_, *node), std::back_inserter(blockers));
             auto stop = may_stop_controllers(view_, {&node->name, 1}, policy());
             std::ranges::move(stop.blockers, std::back_inserter(blockers));
             const auto broker = table.find_broker(node->id);

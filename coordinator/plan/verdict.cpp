@@ -21,6 +21,7 @@
 #include "coordinator/plan/maintenance_advice.hpp"
 #include "coordinator/plan/node_findings.hpp"
 #include "coordinator/plan/node_rule.hpp"
+#include "coordinator/plan/requested_stop.hpp"
 #include "coordinator/plan/roll_plan.hpp"
 #include "coordinator/plan/stray_rules.hpp"
 #include "coordinator/plan/trouble.hpp"
@@ -472,6 +473,7 @@ Health judge(const ClusterView& view, const PlannedRestarts& planned) {
     advise_on_maintenance(view, found);
     std::ranges::move(find_client_errors(view), std::back_inserter(found));
     excuse_planned(planned, found);
+    add_consents_to_advice(view, found);
     Health health{
         .findings = tell_planned(view, planned),
         .restart_blockers = view.nodes.empty() ? missing_facts(view) : restart_blockers(view)};

@@ -23,8 +23,7 @@ namespace {
 // The ID names the JVM, so a later coordinator can ask whether self-healing has stopped it.
 agent_api::Command slow_broker_command(const SlowBrokerStep::Order& order, bool kills) {
     const auto reason = fmt::format("{}: {}", kByHealing, order.reason);
-    auto command = agent_api::make_command(
-        agent_api::Verb::stop, std::string(utf8_prefix(reason, agent_api::kLongestReason)));
+    auto command = agent_api::make_command(agent_api::Verb::stop, reason);
     command.id = fmt::format("slow-broker-{}-{}", kills ? "kill" : "stop",
                              order.incarnation.substr(0, order.incarnation.rfind(':')));
     std::ranges::replace(command.id, ':', '-');

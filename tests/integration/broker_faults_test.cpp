@@ -65,7 +65,7 @@ TEST_F(BrokerFaults, ABrokerWhoseRegistrationIsGoneIsNotReady) {
     EXPECT_FALSE(now["ready"].asBool());
     EXPECT_EQ(now["pid"], before["pid"]) << "whether it is restarted is not the agent's to say";
     faults().produce_some();
-    EXPECT_EQ(cluster().ballast("node", {"restart", "kafka-1"}).exit_code, 0);
+    EXPECT_EQ(cluster().ballast("node", {"restart", "kafka-1", "--force"}).exit_code, 0);
     EXPECT_TRUE(faults().ready("kafka-1"));
 }
 

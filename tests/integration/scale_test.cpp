@@ -124,7 +124,7 @@ TEST_F(Scale, ZooKeeperServersComeAndGoBesideClients) {
     EXPECT_TRUE(killed.get()) << "the coordinator is killed while the ensemble grows";
     EXPECT_EQ(assignment(), before);
     // The first one, which was alone, is needed no more than the others.
-    const auto stopped = run("node", {"stop", "zookeeper-1"});
+    const auto stopped = run("node", {"stop", "zookeeper-1", "--force"});
     EXPECT_EQ(stopped.exit_code, 0) << stopped.out << stopped.err;
     EXPECT_TRUE(cluster().create_topic("later", {"--partitions", "1"}));
     EXPECT_EQ(run("node", {"start", "zookeeper-1"}).exit_code, 0);

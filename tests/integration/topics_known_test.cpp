@@ -24,7 +24,7 @@ class TopicsKnown : public ::testing::Test {
     static const TestCluster& cluster() { return *cluster_; }
     static Json::Value node() { return cluster().ask_agent("kafka-0", "/v1/node"); }
     static std::string restart() {
-        const auto outcome = cluster().ballast("node", {"restart", "kafka-0"});
+        const auto outcome = cluster().ballast("node", {"restart", "kafka-0", "--force"});
         return outcome.exit_code == 0 ? "" : outcome.out + outcome.err;
     }
     static std::string describe() {

@@ -54,7 +54,7 @@ installed_again() {
 # In the uninstall that follows, nobody can approve the controlled shutdown of kafka-2.
 without_quorum() {
   check "one of three controllers is stopped" ballast node stop kafka-0
-  check "and a second one" ballast node stop kafka-1
+  check "and a second one by force" ballast node stop kafka-1 --force
 }
 
 forget() {

@@ -6,9 +6,9 @@
 
 #include "common/agent_api/at_once.hpp"
 #include "common/base/text.hpp"
+#include "common/base/utf8.hpp"
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
-#include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/node/node_result.hpp"
 #include "coordinator/cli/node/orders.hpp"
@@ -16,7 +16,6 @@
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/progress.hpp"
-#include "coordinator/cli/status/pages.hpp"
 #include "coordinator/host/client/interrupt_wait.hpp"
 
 namespace ballast::cli {
@@ -29,6 +28,8 @@ struct NodeOrderOptions {
     std::optional<std::chrono::milliseconds> force_after;
     bool wait = true;
     std::chrono::milliseconds timeout{0};
+    bool force = false;
+    bool allow_unavailable = false;
 };
 
 // What the single values do not tell.
@@ -38,49 +39,17 @@ std::optional<UsageError> usage_problem(const NodeOrderOptions& options) {
                                 *options.force_after > std::chrono::hours(24))) {
         return UsageError{path, "--force-after must be from 1s to 24h", {}};
     }
+    if (utf8_length(options.reason) > agent_api::kLongestReason) {
+        return UsageError{
+            path,
+            fmt::format("--reason can have at most {} characters", agent_api::kLongestReason),
+            {}};
+    }
     if (!options.wait && options.verb == "restart" && options.nodes.size() > 1) {
         return UsageError{path, "a restart of several nodes must wait for each node in turn",
                           "omit --no-wait, or specify a single node"};
     }
     return std::nullopt;
-}
-
-// Only a warning: `node stop` must work whatever the coordinator says, and without one.
-void warn_if_needed_by_cluster(const agent_api::Agents& agents, const ChosenNodes& chosen,
-                               bool restarts, Terminal& terminal) {
-    constexpr std::chrono::seconds kMayStopLimit{5};
-    const auto reports = agent_api::ask_nodes(agents, chosen.nodes);
-    std::vector<std::string> running;
-    for (std::size_t i = 0; i < reports.size(); ++i) {
-        if (reports[i] && reports[i]->pid != 0 && !reports[i]->on_hold) {
-            running.push_back(chosen.nodes[i].name);
-        }
-    }
-    if (running.empty()) {
-        return;
-    }
-    const auto coordinator = find_coordinator(chosen.folder);
-    const auto answer =
-        coordinator ? ask_coordinator(*coordinator,
-                                      {.target = "/v1/may-stop?node=" + join(running, "&node=")},
-                                      kMayStopLimit)
-                    : std::unexpected(coordinator.error());
-    if (!answer && restarts) {
-        print_warning(terminal,
-                      fmt::format("restarting {} although no coordinator can tell whether "
-                                  "that is safe",
-                                  join(running, ", ")));
-    }
-    if (!answer || text_member(*answer, "answer") != "no") {
-        return;
-    }
-    auto warning = fmt::format("{} {} although `ballast may-stop` reports that it is not safe:",
-                               restarts ? "restarting" : "stopping", join(running, ", "));
-    for (const auto& blocker : (*answer)["blockers"]) {
-        warning += fmt::format("\n  {}  {}", text_member(blocker, "code"),
-                               text_member(blocker, "message"));
-    }
-    print_warning(terminal, warning);
 }
 
 std::optional<int> restart_by_coordinator(const OrderRequest& request,
@@ -89,6 +58,9 @@ std::optional<int> restart_by_coordinator(const OrderRequest& request,
     Json::Value body;
     body["kind"] = "restart";
     body["reason"] = request.reason;
+    if (request.allow_unavailable) {
+        body["allow_unavailable"] = true;
+    }
     for (const auto& node : nodes) {
         body["nodes"].append(node.name);
     }
@@ -112,7 +84,10 @@ int restart_several(const OrderPorts& ports, OrderRequest request, std::vector<N
         return code;
     }
     request.timeout -= std::chrono::floor<std::chrono::seconds>(ports.clock.steady() - began);
-    const auto code = restart_by_coordinator(request, nodes, choice, ports.terminal);
+    // An operation neither kills a JVM nor skips a check.
+    const auto code = request.force || request.force_after
+                          ? std::nullopt
+                          : restart_by_coordinator(request, nodes, choice, ports.terminal);
     return code ? *code : give_orders(ports, request, nodes);
 }
 
@@ -129,9 +104,6 @@ int run_node_order(const NodeOrderOptions& options, const ClusterChoice& choice,
     if (!agents) {
         return report_error(terminal, agents.error());
     }
-    if (options.verb == "stop") {
-        warn_if_needed_by_cluster(*agents, *chosen, false, terminal);
-    }
     const SystemClock clock;
     InterruptWait interrupts;
     // The parser takes no other verb.
@@ -139,7 +111,10 @@ int run_node_order(const NodeOrderOptions& options, const ClusterChoice& choice,
                          .reason = options.reason,
                          .force_after = {},
                          .wait = options.wait,
-                         .timeout = options.timeout};
+                         .timeout = options.timeout,
+                         .force = options.force,
+                         .allow_unavailable = options.allow_unavailable,
+                         .waits_for_turn = options.verb == "restart" && chosen->nodes.size() > 1};
     if (options.force_after) {
         request.force_after = std::chrono::ceil<std::chrono::seconds>(*options.force_after);
     }
@@ -147,16 +122,9 @@ int run_node_order(const NodeOrderOptions& options, const ClusterChoice& choice,
                            .clock = clock,
                            .terminal = terminal,
                            .pause = [&](auto time) { return interrupts.wait(time); },
-                           .before_restart =
-                               [&](const NodeIdentity& node) {
-                                   auto one = *chosen;
-                                   one.nodes = {node};
-                                   warn_if_needed_by_cluster(*agents, one, true, terminal);
-                               }};
-    // A coordinator kills nothing: --force-after is a person's.
-    return options.verb == "restart" && chosen->nodes.size() > 1 && !options.force_after
-               ? restart_several(ports, request, chosen->nodes, choice)
-               : give_orders(ports, request, chosen->nodes);
+                           .judge_stop = make_stop_judge(choice, chosen->folder, *agents)};
+    return request.waits_for_turn ? restart_several(ports, request, chosen->nodes, choice)
+                                  : give_orders(ports, request, chosen->nodes);
 }
 
 int run_node_order_command(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
@@ -167,7 +135,9 @@ int run_node_order_command(const Reader& read, const ClusterChoice& choice, Term
         .reason = read.text("reason").value_or(""),
         .force_after = read.flag("force-after") ? std::optional(force_after) : std::nullopt,
         .wait = !read.flag("no-wait"),
-        .timeout = read.duration("timeout")};
+        .timeout = read.duration("timeout"),
+        .force = read.flag("force"),
+        .allow_unavailable = read.flag("allow-unavailable")};
     return run_node_order(options, choice, terminal);
 }
 
@@ -179,8 +149,16 @@ OptionSpec force_after_option() {
                 "to 24h (default: never). A killed broker runs log recovery at its next start"};
 }
 
+OptionSpec force_option() {
+    return {.name = "force",
+            .value = flag(),
+            .help =
+                "Go ahead although that is not safe or not known to be safe, or the node could not "
+                "start again. The coordinator is not asked"};
+}
+
 std::vector<OptionSpec> order_options(bool ends_jvm) {
-    return ends_jvm ? std::vector{force_after_option(), result_output()}
+    return ends_jvm ? std::vector{force_option(), force_after_option(), result_output()}
                     : std::vector{result_output()};
 }
 
@@ -190,8 +168,7 @@ constexpr OperationSpec order_operation(bool restarts = false) {
             .timeout = "10m",
             .timeout_help = "How long to wait for all nodes to reach the requested state",
             .unavailable_help =
-                "Has no effect, because partitions that can never spare a replica do not hold up "
-                "this command"};
+                "Accept downtime for partitions, or a quorum, that can never spare the node"};
 }
 
 std::vector<ArgumentSpec> one_or_more_nodes() {
@@ -206,8 +183,8 @@ std::vector<ExitCodeSpec> order_exit_codes(std::string_view done) {
             {1,
              "the start is blocked (HELD), another command superseded this one, the wait was "
              "interrupted, or the node does not exist"},
-            {3, "an agent is not responding"},
-            {4, "the request was refused; the error includes a code, such as ON_HOLD"},
+            {3, "an agent is not responding, or it is not known whether a stop is safe"},
+            {4, "the request was refused; the error includes a code, such as NOT_SAFE or ON_HOLD"},
             {5, "the timeout expired; a request that was already accepted remains in effect"}};
 }
 
@@ -219,12 +196,12 @@ CommandSpec node_stop_spec() {
         .text =
             "Shuts down each node's JVM gracefully. A broker that is still starting gets 60 "
             "seconds to finish first. If it is still recovering its logs after that, it repeats "
-            "the whole recovery at its next start.\nIf `ballast may-stop` reports that stopping is "
-            "not safe, Ballast prints a warning and stops the node anyway. The node stays stopped "
+            "the whole recovery at its next start.\nThe stop is refused unless `ballast may-stop` "
+            "allows it, or the node serves nobody. The node stays stopped "
             "across agent restarts and `ballast up` until you run `ballast node start`.",
         .arguments = one_or_more_nodes(),
         .options = order_options(true),
-        .operation = order_operation(),
+        .operation = order_operation(true),
         .examples = {{"ballast node stop kafka-1 --reason 'disk replaced'",
                       "Stop a broker and record why"},
                      {"ballast node stop kafka-1 --force-after 5m",
@@ -254,14 +231,13 @@ CommandSpec node_restart_spec() {
         .summary = "Restart nodes one at a time",
         .text =
             "Restarts each node's JVM and waits until it is ready before moving on to the next "
-            "node. The command stops at the first failure.\nOf several nodes, those that are "
-            "not healthy restart first. The healthy ones are restarted by a coordinator "
-            "operation (see `ballast operations`), which waits until each node is safe to "
-            "stop, but does not wait for partitions that can never tolerate a restart. Ctrl-C "
-            "and --timeout stop the wait, not the operation.\nA single node, a node that is not "
-            "healthy, and all nodes with --force-after or without the coordinator are restarted "
-            "at once. If `ballast may-stop` reports that this is not safe, Ballast only prints "
-            "a warning.",
+            "node. The command stops at the first failure.\nThe restart of a single node is "
+            "refused unless `ballast may-stop` allows it, or the node serves nobody.\nOf several "
+            "nodes, those that are "
+            "not healthy restart first, and each node waits until it is safe to stop. A "
+            "coordinator operation (see `ballast operations`) restarts the healthy ones, so Ctrl-C "
+            "and --timeout stop only the wait. With --force or --force-after, or if the "
+            "coordinator is down, the command restarts them itself.",
         .arguments = one_or_more_nodes(),
         .options = order_options(true),
         .operation = order_operation(true),

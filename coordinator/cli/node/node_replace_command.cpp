@@ -6,6 +6,7 @@
 #include "common/base/json.hpp"
 #include "coordinator/admin/node_choice.hpp"
 #include "coordinator/cli/client/admin_call.hpp"
+#include "coordinator/cli/client/coordinator_absence.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/node/lost_host.hpp"
@@ -133,13 +134,18 @@ bool may_resume(const Json::Value& earlier, const contract::ReplaceNode& request
     return !earlier.isNull() && (is_moving(earlier) || !accepts_more);
 }
 
-// Empty if no coordinator responds, or if it cannot run this operation.
+// Returns nothing if the coordinator does not answer at all, or cannot start this broker.
 std::optional<int> replace_through_coordinator(const NodeReplacement& replacement) {
     auto& terminal = replacement.terminal;
     const auto& choice = replacement.choice;
-    const auto server = coordinator_of(choice);
-    if (!check_coordinator_responds(server)) {
+    const auto folder = find_cluster(choice.name, choice.dir);
+    if (const auto absence = folder ? coordinator_absence(*folder) : std::nullopt) {
+        choice.on_acting_directly(*absence);
         return std::nullopt;
+    }
+    const auto server = coordinator_of(choice);
+    if (!server) {
+        return report_error(terminal, server.error());
     }
     auto request = replacement.request;
     const auto body = [&] { return contract::request_body(request, replacement.reason); };
@@ -150,9 +156,7 @@ std::optional<int> replace_through_coordinator(const NodeReplacement& replacemen
     } else {
         const auto plan = plan_staged(body(), choice);
         if (!plan) {
-            return plan.error().code == kCoordinatorOutdated
-                       ? std::nullopt
-                       : std::optional(report_error(terminal, plan.error()));
+            return report_error(terminal, plan.error());
         }
         if (is_stopped_on_a_host(replacement, *plan)) {
             return std::nullopt;

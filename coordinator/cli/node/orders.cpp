@@ -11,6 +11,7 @@
 #include "common/base/display_width.hpp"
 #include "common/base/units.hpp"
 #include "coordinator/cli/node/node_result.hpp"
+#include "coordinator/cli/node/stop_check.hpp"
 #include "coordinator/cli/node/untouched.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
@@ -34,6 +35,9 @@ struct Failure {
     std::string message;
     std::string next;
     std::string code = {};
+    // A refusal of several nodes names them itself, and is printed once.
+    enum class Shown : std::uint8_t { with_name, as_it_is, not_at_all };
+    Shown shown = Shown::with_name;
 };
 
 // One node on its way.
@@ -46,6 +50,7 @@ struct Errand {
     bool settled = false;
     bool accepted = false;  // by its agent; not if there was nothing to do
     std::optional<Failure> failure;
+    std::optional<NodeReport> first_report;
 
     const std::string& name() const { return order.node.name; }
 };
@@ -101,6 +106,7 @@ class Orders {
 
     const std::vector<Errand>& run() {
         look(true);
+        check();
         send();
         show();
         while (!pick().empty()) {
@@ -157,14 +163,12 @@ class Orders {
             errand.state = report->state;
             if (first) {
                 errand.before = report->incarnation;
+                errand.first_report = *report;
                 if (request_.verb == Verb::stop) {
                     set_stop_purpose(errand.order.command, "", *report);
                 }
                 if (auto there = already_there(request_.verb, *report)) {
                     settle(errand, Colour::green, *std::move(there));
-                } else {
-                    warn_of_next_start(*report);
-                    warn_of_maintenance(*report);
                 }
             } else {
                 take(errand, *report, commands[i]);
@@ -172,7 +176,36 @@ class Orders {
         }
     }
 
-    // A person's order is obeyed all the same; better now than when the node stays down.
+    void check() {
+        const auto open = pick();
+        const bool ends_jvm = request_.verb == Verb::stop || request_.verb == Verb::restart;
+        const bool is_checked = ends_jvm && !request_.force;
+        std::vector<NodeReport> reports;
+        std::ranges::transform(open, std::back_inserter(reports),
+                               [](const Errand* errand) { return *errand->first_report; });
+        if (const auto refusal =
+                is_checked ? check_stop(ports_, request_, reports, deadline_) : std::nullopt) {
+            for (Errand* errand : open) {
+                fail_errand(*errand, {exit_code_of(refusal->error), refusal->error.message,
+                                      refusal->next, refusal->error.code,
+                                      errand == open.front() ? Failure::Shown::as_it_is
+                                                             : Failure::Shown::not_at_all});
+                errand->text = "not changed";
+            }
+            return;
+        }
+        for (Errand* errand : open) {
+            // The check may have waited, and it holds only for the JVM that it has seen.
+            errand->order.command.expires = ports_.clock.wall() + agent_api::kCommandLife;
+            if (is_checked && errand->first_report->ready) {
+                errand->order.command.expected_incarnation = errand->before;
+            }
+            warn_of_next_start(*errand->first_report);
+            warn_of_maintenance(*errand->first_report);
+        }
+    }
+
+    // Only a node that serves nobody, or --force, gets this far.
     void warn_of_next_start(const NodeReport& report) const {
         const bool is_suggested = request_.verb == Verb::restart && suggests_restart(report);
         if ((request_.verb == Verb::stop || request_.verb == Verb::restart) && report.next_start &&
@@ -285,10 +318,11 @@ int report(const std::vector<Errand>& errands, Terminal& terminal) {
                                .ok = !errand.failure,
                                .accepted = errand.accepted,
                                .message = errand.text});
-        if (errand.failure) {
+        if (errand.failure && errand.failure->shown != Failure::Shown::not_at_all) {
+            const auto name =
+                errand.failure->shown == Failure::Shown::with_name ? errand.name() + ": " : "";
             report_error(terminal,
-                         {ErrorKind::io, errand.name() + ": " + errand.failure->message,
-                          errand.failure->code},
+                         {ErrorKind::io, name + errand.failure->message, errand.failure->code},
                          errand.failure->next);
             code = code == kExitDone ? errand.failure->exit_code : code;
         }
@@ -300,9 +334,6 @@ int report(const std::vector<Errand>& errands, Terminal& terminal) {
 int restart_in_turn(const OrderPorts& ports, const OrderRequest& request,
                     const std::vector<NodeIdentity>& nodes, std::size_t place,
                     SteadyTime deadline) {
-    if (ports.before_restart) {
-        ports.before_restart(nodes[place]);
-    }
     int code = report(Orders(ports, request, {nodes[place]}, deadline).run(), ports.terminal);
     if (code == kExitDone && place + 1 < nodes.size() && ports.clock.steady() >= deadline) {
         print_problem(ports.terminal,

@@ -11,6 +11,7 @@
 #include "common/base/clock.hpp"
 #include "common/cluster/node_identity.hpp"
 #include "coordinator/cli/node/order_verdict.hpp"
+#include "coordinator/cli/node/stop_judge.hpp"
 #include "coordinator/cli/output/terminal.hpp"
 
 namespace ballast::cli {
@@ -21,6 +22,9 @@ struct OrderRequest {
     std::optional<std::chrono::seconds> force_after;
     bool wait = true;
     std::chrono::milliseconds timeout{0};  // for all the nodes together
+    bool force = false;                    // A stop or restart is not checked.
+    bool allow_unavailable = false;
+    bool waits_for_turn = false;  // It waits until the stop is safe, instead of being refused.
 };
 
 // What it needs; all outlive it. One thread.
@@ -30,7 +34,7 @@ struct OrderPorts {
     Terminal& terminal;
     // Waits; true when the user broke it off.
     std::function<bool(std::chrono::milliseconds)> pause;
-    std::function<void(const NodeIdentity&)> before_restart = {};
+    StopJudge judge_stop = {};
 };
 
 // All nodes at once, but a restart goes one node after the other and ends at the first failure. A

@@ -8,12 +8,15 @@
 #include <vector>
 
 #include "common/base/text.hpp"
+#include "coordinator/cli/client/coordinator_absence.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/operations/operation_pages.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/operations/run_operation.hpp"
+#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/host/client/interrupt_wait.hpp"
+#include "coordinator/state/cluster_index.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -43,26 +46,23 @@ void show(const Json::Value& operation, const SeveralNodes& nodes, std::set<std:
     }
 }
 
-// A coordinator on this host that has exited gets the time to be started again. Returns nothing
-// after Ctrl-C.
-std::optional<Result<Coordinator>> await_coordinator(const ClusterChoice& choice) {
+// A coordinator on this host that has exited gets the time to be started again. Returns false after
+// Ctrl-C.
+bool await_coordinator(const ClusterFolder& folder) {
     constexpr std::chrono::seconds kStartsAgain{15};
-    const auto coordinator = coordinator_of(choice);
+    const auto coordinator = find_coordinator(folder);
     InterruptWait interrupts;
     const auto end = SystemClock().steady() + kStartsAgain;
-    while (coordinator) {
+    while (coordinator && SystemClock().steady() < end) {
         const auto is_there = check_is_there(*coordinator);
         if (is_there || was_not_asked(is_there.error())) {
             break;
         }
-        if (SystemClock().steady() >= end) {
-            return std::unexpected(is_there.error());
-        }
         if (interrupts.wait(std::chrono::milliseconds{500})) {
-            return std::nullopt;
+            return false;
         }
     }
-    return coordinator;
+    return true;
 }
 
 }  // namespace
@@ -107,25 +107,18 @@ int report_end(const Json::Value& operation, Terminal& terminal) {
 
 std::optional<int> have_done(const ClusterChoice& choice, const SeveralNodes& nodes,
                              Terminal& terminal) {
-    const auto awaited = await_coordinator(choice);
-    if (!awaited) {
+    const auto folder = find_cluster(choice.name, choice.dir);
+    if (!folder) {
+        return report_error(terminal, folder.error());
+    }
+    if (!await_coordinator(*folder)) {
         print_problem(terminal, "interrupted while waiting for the coordinator");
         return kExitNo;
     }
-    bool runs_directly = false;
-    const auto fall_back = [&](const Error& error) {
-        // The request is right: who calls it wrong is an older coordinator.
-        runs_directly =
-            nodes.waiting.waits() && (!*awaited || error.code == "INVALID" || was_not_asked(error));
-        if (!runs_directly) {
-            return report_not_begun(error, terminal);
-        }
-        print_warning(terminal,
-                      "the coordinator cannot run this operation, so this command runs it "
-                      "directly, and interrupting the command stops it: " +
-                          error.message);
-        return kExitNo;
-    };
+    if (const auto absence = nodes.waiting.waits() ? coordinator_absence(*folder) : std::nullopt) {
+        choice.on_acting_directly(*absence);
+        return std::nullopt;
+    }
     const auto follow = [&](const Coordinator& coordinator, const Json::Value& operation) {
         LiveArea area(terminal);
         std::set<std::string> told;
@@ -136,13 +129,8 @@ std::optional<int> have_done(const ClusterChoice& choice, const SeveralNodes& no
         area.clear();
         return end ? report_end(*end, terminal) : end.error();
     };
-    const int code = *awaited ? run_operation({.request = nodes.request,
-                                               .waiting = nodes.waiting,
-                                               .report_failure = fall_back,
-                                               .follow = follow},
-                                              choice, terminal)
-                              : fall_back(awaited->error());
-    return runs_directly ? std::nullopt : std::optional(code);
+    return run_operation({.request = nodes.request, .waiting = nodes.waiting, .follow = follow},
+                         choice, terminal);
 }
 
 }  // namespace ballast::cli

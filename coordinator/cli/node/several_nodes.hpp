@@ -23,8 +23,7 @@ struct SeveralNodes {
     std::function<std::string(const std::string& node, SteadyTime::duration took)> line;
 };
 
-// The exit code. Empty: no coordinator that knows such operations answers, nothing was begun, and
-// the terminal says so.
+// Returns the exit code. If the coordinator does not answer at all, it says so and returns nothing.
 std::optional<int> have_done(const ClusterChoice& choice, const SeveralNodes& nodes,
                              Terminal& terminal);
 

@@ -307,7 +307,7 @@ Result<ActionReport> find_stranded_brokers(const ActionContext& context, const O
         .pending = stranded.empty()
                        ? ""
                        : fmt::format("these brokers know none of the surviving controllers; "
-                                     "run `ballast node restart {} --force-after 30s`",
+                                     "run `ballast node restart {} --force --force-after 30s`",
                                      join(stranded, " "))};
 }
 

@@ -40,13 +40,11 @@ guard::OperationRisks risks_of(const Work& work, const std::string& body) {
     const auto has = [&](const char* flag) {
         return JsonView(root).boolean_or(flag, false).value_or(false);
     };
-    return {
-        .less_security = work.document.accepts_less_security,
-        .loss_of_node = work.kind == OperationKind::replace_node && has("accept_loss"),
-        // A restart of named nodes allows them without the flag.
-        .unavailable_partitions = has("allow_unavailable") || work.kind == OperationKind::restart,
-        .runs_program = work.kind == OperationKind::agent_upgrade,
-        .recovers_quorum = work.kind == OperationKind::recover_quorum};
+    return {.less_security = work.document.accepts_less_security,
+            .loss_of_node = work.kind == OperationKind::replace_node && has("accept_loss"),
+            .unavailable_partitions = has("allow_unavailable"),
+            .runs_program = work.kind == OperationKind::agent_upgrade,
+            .recovers_quorum = work.kind == OperationKind::recover_quorum};
 }
 
 net::awaitable<Gated<void>> check_cordons(GateParts& parts, std::vector<std::string> drained) {

@@ -15,7 +15,7 @@ kafka:
   replicas: 3
 """
 PARTITIONS = {TOPIC: 12, "still": 88}
-BY_HAND = [["node", "restart", f"kafka-{i}"] for i in range(3)]
+BY_HAND = [["node", "restart", f"kafka-{i}", "--force"] for i in range(3)]
 
 
 def applied(key, values):

@@ -34,7 +34,7 @@ def own_disk(cluster):
     """Moves the second log directory of kafka-2 to a loop device."""
     directory = cluster.cluster / "nodes/kafka-2/volume/more"
     image, copy = cluster.folder / "disk", cluster.folder / "more"
-    cluster.ballast("node", "stop", "kafka-2")
+    cluster.ballast("node", "stop", "kafka-2", "--force")
     directory.rename(copy)
     directory.mkdir()
     run("mkfs.ext4", "-q", image, "8G")

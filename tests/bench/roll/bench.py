@@ -71,7 +71,7 @@ def run_variant(name, options):
     try:
         cluster.start()
         # One command with several nodes would wait for more than readiness.
-        roll = observe("roll", [["node", "restart", f"kafka-{i}"] for i in range(options.brokers)] if is_baseline
+        roll = observe("roll", [["node", "restart", f"kafka-{i}", "--force"] for i in range(options.brokers)] if is_baseline
                        else [["roll", "--role", "kafka", "--wait"]])
         figures = roll | {"time": roll["seconds"]}
         if options.kraft and options.brokers == 3:

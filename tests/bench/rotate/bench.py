@@ -17,7 +17,7 @@ zookeeper:
   replicas: 3
 """
 PARTITIONS = {TOPIC: 12, "still": 88}
-VARIANTS = {"restarts": [["node", "restart", f"kafka-{i}"] for i in range(3)],
+VARIANTS = {"restarts": [["node", "restart", f"kafka-{i}", "--force"] for i in range(3)],
             "ballast": [["certificates", "rotate", "--wait"]]}
 
 

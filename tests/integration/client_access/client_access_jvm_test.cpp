@@ -146,7 +146,7 @@ class ClientAccess : public testing::TestWithParam<const char*> {
         EXPECT_EQ(cluster_.ballast("user", {"create", "shop"}).exit_code, 4);
         works("user", {"delete", "shop"});
         EXPECT_EQ(cluster_.ballast("user", {"delete", "shop"}).exit_code, 1);
-        works("node", {"stop", "kafka-0"});
+        works("node", {"stop", "kafka-0", "--force"});
         EXPECT_EQ(cluster_.ballast("user", {"create", "shop"}).exit_code, 3);
         EXPECT_FALSE(std::filesystem::exists(cluster_.folder() / "users/shop"));
         for (const char* verb : {"rotate", "delete"}) {

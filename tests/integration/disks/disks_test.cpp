@@ -70,7 +70,7 @@ TEST(Disks, ASingleBrokerGetsMoreDirectoriesAndAnotherMetadataDisk) {
     // The way that the message names.
     const auto data = cluster.dir("kafka-0", "data");
     const auto old_disk = cluster.folder().parent_path() / "old-disk";
-    cluster.expect(0, "node", {"stop", "kafka-0"});
+    cluster.expect(0, "node", {"stop", "kafka-0", "--force"});
     fs::rename(data, old_disk);
     ASSERT_EQ(run_command({"cp", "-a", old_disk, data}).exit_code, 0);
     cluster.expect(0, "node", {"start", "kafka-0"});
@@ -80,7 +80,7 @@ TEST(Disks, ASingleBrokerGetsMoreDirectoriesAndAnotherMetadataDisk) {
     ASSERT_EQ(cluster.up_with("third, more, data").exit_code, 0);
     EXPECT_THAT(lost_for_good(cluster.bootstrap(), "orders", written), testing::IsEmpty());
 
-    cluster.expect(0, "node", {"stop", "kafka-0"});
+    cluster.expect(0, "node", {"stop", "kafka-0", "--force"});
     fs::remove_all(cluster.dir("kafka-0", "third"));
     EXPECT_THAT(cluster.expect(1, "node", {"start", "kafka-0"}), HasSubstr("START_GUARD_BLIND"));
 }
@@ -94,13 +94,13 @@ TEST(Disks, AStaleReplicaLeadsOnlyOnceEveryOfflineOneIsGivenUp) {
     ASSERT_EQ(written.size(), 20U);
 
     // kafka-0 falls behind, kafka-1 and kafka-2 stay eligible, and the ISR is empty.
-    cluster.expect(0, "node", {"stop", "kafka-0"});
+    cluster.expect(0, "node", {"stop", "kafka-0", "--force"});
     ASSERT_EQ(produce(cluster.bootstrap(), "orders", "b", 20).size(), 20U);
     EXPECT_THAT(
-        cluster.expect(0, "node", {"stop", "kafka-1"}),
+        cluster.expect(0, "node", {"stop", "kafka-1", "--force"}),
         HasSubstr(
             "warning: stopping kafka-1 although `ballast may-stop` reports that it is not safe"));
-    cluster.expect(0, "node", {"stop", "kafka-2"});
+    cluster.expect(0, "node", {"stop", "kafka-2", "--force"});
     cluster.expect(0, "node", {"start", "kafka-0"});
 
     fs::remove_all(cluster.dir("kafka-2", "data"));
@@ -176,7 +176,7 @@ TEST(Disks, ACombinedNodeThatIsToldToStopOutlastsTheOtherBroker) {
     ASSERT_TRUE(send_signal(read_json(folder / "run" / "init.json")["pid"].asInt(), SIGTERM));
     const auto is_stopping = [&] { return report()["state"] != "SERVING"; };
     EXPECT_FALSE(eventually(is_stopping, Seconds{30})) << "a broker alone waits for 20 s";
-    cluster.expect(0, "node", {"stop", "kafka-1"});
+    cluster.expect(0, "node", {"stop", "kafka-1", "--force"});
     EXPECT_TRUE(eventually(is_stopping, Seconds{30}));
     fs::remove(folder / "nodes.json");
 }

@@ -34,7 +34,7 @@ kafka:
     transaction.partition.verification.enable: false
 $(printf '%s\n' "${@:2}")
 YAML
-  ballast up --file "$work/cluster.yaml" && ballast node stop kafka-2 && mv "$disk" "$work/more" &&
+  ballast up --file "$work/cluster.yaml" && ballast node stop kafka-2 --force && mv "$disk" "$work/more" &&
     truncate --size 8G "$work/disk" && mkfs.ext4 -q "$work/disk" && mkdir "$disk" &&
     mount -o loop "$work/disk" "$disk" && rmdir "$disk/lost+found" && cp -a "$work/more/." "$disk" &&
     ballast node start kafka-2 && bootstrap=$(ballast status -o json | jq -r .bootstrap) &&

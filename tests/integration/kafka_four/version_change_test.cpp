@@ -55,7 +55,7 @@ class VersionChangeOnJvms : public SingleKraftBroker {
         ASSERT_TRUE(cluster()
                         .ask_agent("kafka-0", "/v1/next-document", to_json(offer))
                         .isMember("revision"));
-        run(0, "node", {"stop", "kafka-0"});
+        run(0, "node", {"stop", "kafka-0", "--force"});
         (void)cluster().ballast("node", {"start", "kafka-0"});
         EXPECT_TRUE(eventually([&] { return serves_with("3.9.2"); }, Seconds{240}));
         EXPECT_THAT(to_json(cluster().ask_agent("kafka-0", "/v1/node")["last_exits"]),
@@ -99,7 +99,7 @@ TEST_F(VersionChangeOnJvms, IsCheckedFirstAndHasAWayBackUntilFinalized) {
 
     run(0, "apply", {"--set", "kafka.version=4.4.0", "--allow-unavailable", "--wait"});
     run(0, "upgrade", {"finalize"});
-    run(0, "node", {"stop", "kafka-0"});
+    run(0, "node", {"stop", "kafka-0", "--force"});
     EXPECT_THAT(run(4, "upgrade", {"revert"}), HasSubstr("cannot be rolled back"));
     run(0, "down");
     EXPECT_THAT(up(4, {"--kafka", "3.9.2"}), HasSubstr("cannot be rolled back"));

@@ -147,7 +147,7 @@ class Check(unittest.TestCase):
         self.assertGreater(len(rules), 15)
         self.assertEqual([rule["lastError"] for rule in rules if rule["health"] != "ok"], [])
         self.eventually(set(), self.prometheus.alerts)
-        stopped = ballast("node", "stop", "kafka-1")
+        stopped = ballast("node", "stop", "kafka-1", "--force")
         self.assertEqual(stopped.returncode, 0, stopped.stderr)
         try:
             self.eventually({"BallastNodeNotReady", "KafkaUnderReplicated"}, self.prometheus.alerts)

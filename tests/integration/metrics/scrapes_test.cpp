@@ -134,7 +134,7 @@ TEST_F(Metrics, OfAJvmThatHangsAreTheLastOnesWithTheirAge) {
 TEST_F(Metrics, FollowABrokerThatIsRestarted) {
     const Node node("kafka-0");
     const auto started = value_of(ask_ballast(node.name), "process_start_time_seconds");
-    ASSERT_EQ(cluster().ballast("node", {"restart", node.name}).exit_code, 0);
+    ASSERT_EQ(cluster().ballast("node", {"restart", node.name, "--force"}).exit_code, 0);
     const auto after = ask_ballast(node.name);
     EXPECT_EQ(value_of(after, "jmx_scrape_error"), 0);
     EXPECT_GT(value_of(after, "process_start_time_seconds"), started);

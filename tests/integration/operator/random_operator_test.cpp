@@ -124,6 +124,41 @@ class RandomOperator : public OperatorFixture<RandomOperator> {
         }
     }
 
+    // One or two of the nodes, without a flag that confirms anything.
+    Words next_node_command() {
+        const auto nodes = cluster().status()["nodes"];
+        const auto any_node = [&] {
+            return nodes[pick(static_cast<int>(nodes.size()))]["name"].asString();
+        };
+        Words words{"node", pick(2) == 0 ? "stop" : "restart", any_node()};
+        if (pick(3) == 0) {
+            words.push_back(any_node());
+        }
+        if (pick(4) == 0) {
+            words.insert(words.end(), {"--force-after", "5m"});
+        }
+        words.insert(words.end(), {"--timeout", "25s"});
+        return words;
+    }
+
+    // Two terminals at once. Returns how many of the commands were refused.
+    int give_two_node_commands() {
+        const auto first = next_node_command();
+        const auto terminal =
+            start_command(cluster().command_line(first.front(), {first.begin() + 1, first.end()}));
+        const int second = attempt(next_node_command()).exit_code;
+        const int code = wait_command(terminal, Seconds{120});
+        fmt::print("  {} -> {} (at the same time)\n", join(first, " "), code);
+        return (code == 4 ? 1 : 0) + (second == 4 ? 1 : 0);
+    }
+
+    static void start_stopped_nodes() {
+        const auto nodes = cluster().status()["nodes"];
+        for (const auto& node : nodes) {
+            expect_done({"node", "start", node["name"].asString()});
+        }
+    }
+
     static long brokers() {
         const auto nodes = cluster().status()["nodes"];
         return std::ranges::count_if(
@@ -262,6 +297,42 @@ class RandomOperator : public OperatorFixture<RandomOperator> {
     KeyedWriter writer_{cluster().bootstrap(), kAccounts};
     std::mt19937 random_;  // NOLINT(cert-msc32-c,cert-msc51-cpp): each seed sets it
 };
+
+// The only member of the quorum can never be spared, and of three brokers only one at a time.
+TEST_F(RandomOperator, TakesNoPartitionBelowMinIsrAndNoQuorumDownWithoutAConsent) {
+    constexpr int kRounds = 4;
+    fmt::print("seed {}\n", sample_number());
+    random_.seed(static_cast<unsigned>(sample_number()));
+    expect_healthy();
+    const auto* const voter = uses_zookeeper() ? "zookeeper-1" : "controller-100";
+    const auto voter_jvm = cluster().node(voter)["pid"];
+    ASSERT_GT(voter_jvm.asInt(), 0);
+    const auto clients = start_judge(40);
+    ASSERT_TRUE(clients);
+    clients->disturb();
+    int refused = 0;
+    for (int round = 0; round < kRounds; ++round) {
+        refused += give_two_node_commands();
+        // Without a coordinator, nothing keeps two terminals apart.
+        if (round % 2 == 1) {
+            fmt::print("  the coordinator is killed\n");
+            send_signal(coordinator(), SIGKILL);
+        }
+        refused += attempt(next_node_command()).exit_code == 4 ? 1 : 0;
+        start_stopped_nodes();
+        let_operations_end();
+        std::fflush(stdout);
+    }
+    expect_healthy();
+    EXPECT_GT(refused, 0);
+    EXPECT_EQ(cluster().node(voter)["pid"], voter_jvm);
+    const auto report = clients->finish();
+    ASSERT_TRUE(report) << report.error().message;
+    EXPECT_GT(report->times.under_replicated.count(), 0) << "no broker was ever stopped";
+    EXPECT_EQ(report->times.under_min_isr.count(), 0);
+    EXPECT_EQ(report->failed, 0U);
+    EXPECT_EQ(report->lost, 0U);
+}
 
 TEST_F(RandomOperator, LeavesASettledClusterAndLosesNoRecord) {
     const char* const chosen = std::getenv("BALLAST_SEEDS");

@@ -285,7 +285,7 @@ class Console(ConsoleDriver):
     def test_9_all_pages_healthy_and_degraded(self):
         self.browser.wait("four charts", "return document.querySelectorAll('#charts canvas').length === 4")
         self.look_at_all_pages("healthy")
-        ballast("node stop kafka-1")
+        ballast("node stop kafka-1 --force")
         self.open("topics")
         self.see("DEGRADED.*orders 12 under-replicated")
         self.look_at_all_pages("degraded")

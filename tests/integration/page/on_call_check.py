@@ -193,7 +193,7 @@ class OnCall(ConsoleDriver):
         ballast("topic create single --partitions 2 --replication-factor 1")
         produce("single", ["still here"])
         leader = f"kafka-{ask('topic describe single')['partitions'][1]['leader']}"
-        ballast("node stop", leader)
+        ballast("node stop --force", leader)
         self.open("records", name="single")
         self.see("1 partition could not be read.*still here")
         self.read("Continue the search.*It is incomplete.*still here", text="still")

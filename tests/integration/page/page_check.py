@@ -185,7 +185,7 @@ class Page(InBrowser):
         self.check_looks("asked")
 
     def test_5_follows_a_broker_that_stops_and_comes_back(self):
-        ballast("node stop", "kafka-1")
+        ballast("node stop --force", "kafka-1")
         self.verdict("DEGRADED", limit=15)
         self.browser.wait("that it is stopped", "return document.querySelector('[data-node=kafka-1]').dataset.state === 'STOPPED'")
         self.browser.wait("why, and what to do", "const why = document.querySelector('[data-code=NODE_NOT_READY]');"

@@ -258,7 +258,7 @@ TEST_F(Reassignments, AreCancelledWithADeadBrokerAndANewCoordinator) {
                                                            {"topic":"slow","partition":0,"replicas":[1]}]})");
     ASSERT_EQ(run("rebalance", {"--plan", file, "--throttle", "2KB/s"}).exit_code, 0);
     ASSERT_TRUE(eventually([] { return look("moved").replicas == Ids{0}; }, kPatience));
-    ASSERT_EQ(run("node", {"stop", "kafka-2"}).exit_code, 0);
+    ASSERT_EQ(run("node", {"stop", "kafka-2", "--force"}).exit_code, 0);
     ASSERT_EQ(run("operations", {"cancel"}).exit_code, 0);
     ASSERT_TRUE(send_signal(coordinator(), SIGKILL));
     ASSERT_TRUE(eventually([] { return operation()["state"] == "CANCELLED"; }, kPatience))
@@ -304,7 +304,7 @@ TEST_F(Reassignments, FollowTheModel) {
     both(Ids{2});
     both(Ids{0, 1});
     ASSERT_TRUE(eventually([] { return look("model").isr.contains(0); }, kPatience));
-    ASSERT_EQ(run("node", {"stop", "kafka-2"}).exit_code, 0);
+    ASSERT_EQ(run("node", {"stop", "kafka-2", "--force"}).exit_code, 0);
     model.isr = {0};
     ASSERT_TRUE(eventually([&] { return look("model").isr == model.isr; }));
     both(std::nullopt);

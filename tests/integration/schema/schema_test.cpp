@@ -25,7 +25,7 @@ TEST(Schema, IsWhatTheCoordinatorAnswers) {
     ASSERT_EQ(cluster.up({"--file", document, "--zookeepers", "1"}).exit_code, 0);
     // Something to tell: topics, and one of their replicas out of sync.
     ASSERT_EQ(cluster.ballast("topic", {"create", "kept", "--partitions", "6"}).exit_code, 0);
-    ASSERT_EQ(cluster.ballast("node", {"stop", "kafka-1"}).exit_code, 0);
+    ASSERT_EQ(cluster.ballast("node", {"stop", "kafka-1", "--force"}).exit_code, 0);
     const auto link = cluster.ballast("dashboard").out;
     const auto origin = link.substr(0, link.find("/login"));
     const auto checked = run_command(

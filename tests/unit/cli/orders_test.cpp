@@ -1,8 +1,10 @@
 #include "coordinator/cli/node/orders.hpp"
 
+#include <fmt/format.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "common/agent_api/stop_purpose.hpp"
 #include "tests/unit/cli/fake_agents.hpp"
 #include "tests/unit/cli/fake_terminal.hpp"
 
@@ -34,12 +36,35 @@ struct Orders : testing::Test {
     int pauses = 0;
     int broken_off_at = 0;  // the pause that the user broke off; 0: none
 
+    std::deque<Result<coordinator::StopVerdict>> verdicts{verdict(coordinator::Answer::yes)};
+    std::size_t checks = 0;
+    bool force = false;
+
+    static coordinator::StopVerdict verdict(coordinator::Answer answer, bool is_settling = false) {
+        return {.stop = {.answer = answer,
+                         .blockers = {{.code = "UNDER_MIN_ISR", .message = "writes would fail"}}},
+                .is_settling = is_settling};
+    }
+
+    // The last verdict is repeated.
+    Result<coordinator::StopVerdict> judge() {
+        return verdicts.at(std::min(checks++, verdicts.size() - 1));
+    }
+
+    void serve_until_stopped() {
+        agents.nodes["kafka-0"] = {
+            .reports = {report(0, "SERVING", kJvmA), report(0, "STOPPED", kStoppedForGood)},
+            .sends = {accepted()},
+            .states = {accepted()}};
+    }
+
     int give(Verb verb, int brokers = 1, bool wait = true) {
         OrderRequest request{.verb = verb,
                              .reason = "disk replaced",
                              .force_after = std::chrono::seconds(300),
                              .wait = wait,
-                             .timeout = std::chrono::minutes(1)};
+                             .timeout = std::chrono::minutes(1),
+                             .force = force};
         std::vector<NodeIdentity> nodes;
         for (int id = 0; id < brokers; ++id) {
             nodes.push_back(broker(id));
@@ -51,7 +76,8 @@ struct Orders : testing::Test {
                                 [this](std::chrono::milliseconds time) {
                                     clock.advance(time);
                                     return ++pauses == broken_off_at;
-                                }},
+                                },
+                            .judge_stop = [this](const auto& /*stop*/) { return judge(); }},
                            request, nodes);
     }
 };
@@ -71,6 +97,56 @@ TEST_F(Orders, StopWaitsUntilTheJvmIsGone) {
     EXPECT_EQ(command.reason, "disk replaced");
     EXPECT_EQ(command.force_after, std::chrono::seconds(300));
     EXPECT_EQ(command.id.size(), 16U);
+}
+
+TEST_F(Orders, ThatAreNotSafeReachNoAgentWithoutForce) {
+    const std::vector<std::pair<Result<coordinator::StopVerdict>, int>> refusals{
+        {verdict(coordinator::Answer::no), 4},
+        {verdict(coordinator::Answer::unknown, true), 3},
+        {fail(ErrorKind::unreachable, "the coordinator is busy"), 3},
+        {fail(ErrorKind::refused, "the token does not allow this"), 4}};
+    agents.nodes["kafka-1"].reports = {report(1, "SERVING", kJvmB)};
+    for (const auto& [refusal, code] : refusals) {
+        for (const auto verb : {Verb::stop, Verb::restart}) {
+            serve_until_stopped();
+            verdicts = {refusal};
+            fake.err.clear();
+            EXPECT_EQ(give(verb, 2), code);
+            EXPECT_THAT(fake.err, HasSubstr("pass --force"));
+            EXPECT_THAT(agents.sent, testing::IsEmpty());
+        }
+    }
+    serve_until_stopped();
+    force = true;
+    checks = 0;
+    EXPECT_EQ(give(Verb::stop), 0) << fake.err;
+    EXPECT_EQ(checks, 0U);
+}
+
+TEST_F(Orders, WaitForAClusterThatIsSettlingAndThenStopOnlyTheJvmThatWasChecked) {
+    serve_until_stopped();
+    verdicts.assign(20, verdict(coordinator::Answer::no, true));
+    verdicts.emplace_back(verdict(coordinator::Answer::yes));
+    EXPECT_EQ(give(Verb::stop), 0) << fake.err;
+    EXPECT_THAT(fake.out, HasSubstr("waiting until kafka-0 can be stopped: writes would fail\n"));
+    EXPECT_EQ(agents.sent.at(0).expected_incarnation, "10:1:b");
+}
+
+TEST_F(Orders, ToANodeWithoutAJvmNeedNoCheck) {
+    agents.nodes["kafka-0"] = {
+        .reports = {report(0, "BACKOFF"), report(0, "STOPPED", kStoppedForGood)},
+        .sends = {accepted()},
+        .states = {accepted()}};
+    EXPECT_EQ(give(Verb::stop), 0) << fake.err;
+    EXPECT_EQ(checks, 0U);
+}
+
+TEST_F(Orders, DoNotRestartANodeOfAHostInMaintenance) {
+    const auto purpose = fmt::format(R"(,"stopped_for":"{}")", agent_api::for_maintenance("b"));
+    agents.nodes["kafka-0"].reports = {report(0, "STOPPED", kStoppedForGood + purpose)};
+    EXPECT_EQ(give(Verb::restart), 4);
+    EXPECT_THAT(fake.err, HasSubstr("ballast maintenance end b"));
+    EXPECT_THAT(agents.sent, testing::IsEmpty());
 }
 
 TEST_F(Orders, RepeatedAreHarmless) {
@@ -227,22 +303,18 @@ TEST_F(Orders, OfSeveralNodesOnlyThoseThatStaySickRestartWithoutACheck) {
                                .sends = {accepted()},
                                .states = {accepted()}};
     std::vector nodes{broker(0), broker(1), broker(2)};
-    std::vector<std::string> restarted;
     const agent_api::Agents asked = std::ref(agents);
-    const OrderPorts ports{
-        .agents = asked,
-        .clock = clock,
-        .terminal = terminal,
-        .pause =
-            [this](std::chrono::milliseconds time) {
-                clock.advance(time);
-                return false;
-            },
-        .before_restart = [&](const NodeIdentity& node) { restarted.push_back(node.name); }};
+    const OrderPorts ports{.agents = asked,
+                           .clock = clock,
+                           .terminal = terminal,
+                           .pause = [this](std::chrono::milliseconds time) {
+                               clock.advance(time);
+                               return false;
+                           }};
     const OrderRequest request{.verb = Verb::restart, .timeout = std::chrono::minutes(1)};
     EXPECT_EQ(restart_sick_nodes(ports, request, nodes), 0) << fake.err;
-    EXPECT_THAT(restarted, testing::ElementsAre("kafka-2"));
-    EXPECT_EQ(nodes.size(), 2U);
+    EXPECT_THAT(nodes, testing::ElementsAre(testing::Field(&NodeIdentity::name, "kafka-0"),
+                                            testing::Field(&NodeIdentity::name, "kafka-1")));
 
     waiting.clear();
     EXPECT_EQ(restart_sick_nodes(ports, request, nodes), 3);

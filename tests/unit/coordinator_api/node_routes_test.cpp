@@ -26,7 +26,7 @@ TEST_F(NodeRoutes, RefuseASecondStopBeforeTheViewShowsTheFirst) {
 TEST_F(NodeRoutes, RefuseAReasonOfTwoLinesBeforeTheyReserveTheStop) {
     const auto refusal = api_.order("/v1/nodes/kafka-0/stop", R"({"reason": "one\ntwo"})");
     EXPECT_EQ(refusal.status, 400);
-    EXPECT_EQ(message_of(refusal), "/reason: must be one line of at most 500 bytes");
+    EXPECT_EQ(message_of(refusal), "/reason: must be one line of at most 1000 characters");
     EXPECT_EQ(api_.order("/v1/nodes/kafka-1/stop", "").status, 202);
 }
 
@@ -74,6 +74,32 @@ TEST_F(NodeRoutes, LetOnlyAnOperatorHoldAndReleaseANodeDuringAnOperation) {
         EXPECT_EQ(api_.post(path, "").status, 403);
         EXPECT_EQ(api_.order(path, R"({"reason": "a heap dump"})").status, 202);
     }
+}
+
+TEST_F(NodeRoutes, ReserveAStopForTheCommandLineUnlessAnOperationRestartsNodes) {
+    const auto reserve = [&](const char* name) {
+        const auto body = fmt::format(R"({{"nodes": ["{}"]}})", name);
+        return parse_json(api_.order("/v1/stop-reservations", body).body).value()["may_stop"];
+    };
+    EXPECT_EQ(api_.post("/v1/stop-reservations", R"({"nodes": ["kafka-0"]})").status, 403);
+    EXPECT_EQ(api_.order("/v1/stop-reservations", R"({"nodes": []})").status, 400);
+    EXPECT_EQ(reserve("kafka-0")["answer"], "yes");
+    EXPECT_EQ(reserve("kafka-1")["answer"], "no");
+    EXPECT_EQ(code_of(api_.order("/v1/nodes/kafka-1/stop", "")), "NOT_SAFE");
+    ASSERT_LT(api_.order("/v1/operations", R"({"kind": "roll"})").status, 300);
+    EXPECT_EQ(reserve("kafka-0")["blockers"][0]["code"], "OPERATION_ACTIVE");
+}
+
+TEST_F(NodeRoutes, ARestartOfNamedNodesNeedsAConsentForWhatCanNeverBeSpared) {
+    api_.view() = cluster_of(3, 3, {{"single", 1, {{{0}, {0}}}}}, {"a", "b", "c"});
+    const auto refusal =
+        api_.order("/v1/operations", R"({"kind": "restart", "nodes": ["kafka-0"]})");
+    EXPECT_EQ(code_of(refusal), "NOT_SAFE");
+    EXPECT_THAT(refusal.body, testing::HasSubstr("RF_ONE"));
+    EXPECT_LT(api_.order("/v1/operations",
+                         R"({"kind": "restart", "nodes": ["kafka-0"], "allow_unavailable": true})")
+                  .status,
+              300);
 }
 
 TEST_F(NodeRoutes, StopNothingWhileAnOperationRuns) {

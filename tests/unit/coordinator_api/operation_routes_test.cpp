@@ -56,7 +56,7 @@ TEST(OperationRoutes, TakeAReasonOfOneLineInAnyScript) {
         return api.order("/v1/operations", R"({"kind":"roll","reason":")" + reason + "\"}").status;
     };
     std::string euros;
-    for (int i = 0; i < 500; ++i) {
+    for (int i = 0; i < 1000; ++i) {
         euros += "€";
     }
     EXPECT_EQ(roll_for(euros), 201);

@@ -82,14 +82,14 @@ TEST(PlanRequest, SaysWhereItIsWrong) {
 
 const std::string kSha(64, 'a');
 
-TEST(OperationRequest, OfNamedNodesTakesThemOneByOneAndExcusesWhatNeverSpares) {
+TEST(OperationRequest, OfNamedNodesTakesThemOneByOneAndExcusesNothingUnasked) {
     const auto request =
         parse_operation_request(R"({"kind":"restart","nodes":["kafka-1","kafka-0"]})");
     ASSERT_TRUE(request);
     EXPECT_EQ(request->work.kind, OperationKind::restart);
     EXPECT_THAT(request->work.options.nodes, ElementsAre("kafka-1", "kafka-0"));
     EXPECT_EQ(request->work.options.max_parallel, 1);
-    EXPECT_TRUE(request->work.options.allow_unavailable);
+    EXPECT_FALSE(request->work.options.allow_unavailable);
 }
 
 TEST(OperationRequest, OfNewAgentsNamesTheirProgram) {

@@ -1,4 +1,4 @@
-import type { MayStop, Operation, Operations } from "api";
+import type { MayStop, Operation, Operations, StopVerdict as Verdict } from "api";
 import type { VNode } from "preact";
 import type { Change } from "../parts/action";
 import { member, post, url, useResource } from "../parts/api";
@@ -22,15 +22,15 @@ export const stopNode = (node: string): Change => ({
   label: "Stop",
   fields: [REASON],
   preview: async ({ reason }) => {
-    const [{ blockers }, { operations }] = await Promise.all([
-      ask<MayStop>(mayStop(node)),
+    const [{ may_stop, harmless }, { operations }] = await Promise.all([
+      post<Verdict>("/v1/stop-reservations", { nodes: [node], dry_run: true }),
       ask<Operations>("/v1/operations"),
     ]);
-    const running = operations.filter(({ state }) => ["RUNNING", "PAUSING", "CANCELLING"].includes(state));
+    const running = operations.filter(({ state }) => !harmless && ["RUNNING", "PAUSING", "CANCELLING"].includes(state));
     return {
       summary: `This shuts ${node} down gracefully. It keeps its data, and stays stopped until somebody starts it.`,
       refusals: [
-        ...messagesOf(blockers),
+        ...messagesOf(may_stop.blockers),
         ...running.map(({ id }) => `${id} is running; let it finish or pause it first`),
       ],
       run: () => command(node, "stop", reason),
