@@ -159,6 +159,10 @@ std::optional<int> replace_through_coordinator(const NodeReplacement& replacemen
             return report_error(terminal, plan.error());
         }
         if (is_stopped_on_a_host(replacement, *plan)) {
+            choice.on_acting_directly(
+                {ErrorKind::refused,
+                 "the coordinator cannot start a stopped broker on a host that has not joined",
+                 {}});
             return std::nullopt;
         }
         const auto details = contract::details_of<contract::ReplaceNode>(*plan);
