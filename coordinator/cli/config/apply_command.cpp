@@ -24,6 +24,7 @@
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/scaling/scale_command.hpp"
 #include "coordinator/host/client/document_file.hpp"
+#include "coordinator/operations/incomplete.hpp"
 #include "coordinator/plan/revision_text.hpp"
 #include "coordinator/plan/stale_revision.hpp"
 #include "coordinator/state/cluster_index.hpp"
@@ -382,7 +383,7 @@ int run_apply(const ApplyOptions& options, const ClusterChoice& choice, Terminal
             return apply_declarations(question->coordinator, *question->declarations,
                                       options.waiting, terminal);
         }
-        if (scaled == kExitTimedOut) {
+        if (scaled == kExitTimedOut || terminal.failure().code == coordinator::kIncomplete) {
             declare();
         }
         return scaled;
