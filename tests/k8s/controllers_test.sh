@@ -70,7 +70,7 @@ fill() {
   for topic in many many-{2..6}; do
     ballast topic create "$topic" --partitions 50 --config retention.ms=3600000 || return
   done
-  ballast user create billing && ballast acl allow billing consume --topic many --group billing &&
+  ballast user create billing && ballast acl allow billing consume --topic many --group billing --yes &&
     ballast quota set producer_byte_rate=1000000 --client slow
 }
 

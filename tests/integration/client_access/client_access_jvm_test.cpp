@@ -111,19 +111,23 @@ class ClientAccess : public testing::TestWithParam<const char*> {
             EXPECT_THAT(written.out, Not(HasSubstr("WARN"))) << "it belongs on standard error";
             return written.exit_code == 0 && !written.err.contains("AUTHORIZATION_FAILED");
         };
-        const auto typo = works("acl", {"allow", "biling", "produce", "--topic", "orders"});
+        EXPECT_EQ(
+            cluster_.ballast("acl", {"allow", "biling", "produce", "--topic", "orders"}).exit_code,
+            4);
+        const auto typo =
+            works("acl", {"allow", "biling", "produce", "--topic", "orders", "--yes"});
         EXPECT_THAT(typo.err, HasSubstr("did you mean billing?"));
         EXPECT_THAT(typo.err, HasSubstr("first ACL on topic orders"));
         EXPECT_FALSE(may_write());
-        works("acl",
-              {"allow", "*", "all", "--topic", "*", "--group", "*", "--transactional-id", "*"});
+        works("acl", {"allow", "*", "all", "--topic", "*", "--group", "*", "--transactional-id",
+                      "*", "--yes", "--allow-less-security"});
         EXPECT_TRUE(may_write());
 
         const auto exported = file("export.json", cluster_.ballast("export").out);
-        works("acl",
-              {"remove", "*", "all", "--topic", "*", "--group", "*", "--transactional-id", "*"});
+        works("acl", {"remove", "*", "all", "--topic", "*", "--group", "*", "--transactional-id",
+                      "*", "--allow-less-security"});
         EXPECT_TRUE(eventually([&] { return !works("acl", {"list"}).out.contains("User:*"); }));
-        works("import", {exported, "--allow-less-security"});
+        works("import", {exported, "--allow-less-security", "--yes"});
         EXPECT_TRUE(eventually([&] { return works("acl", {"list"}).out.contains("topic *"); }));
 
         const auto with_host = [](const char* verb) {
@@ -144,8 +148,8 @@ class ClientAccess : public testing::TestWithParam<const char*> {
         const auto before = read_file(password).value();
         works("user", {"create", "shop"});
         EXPECT_EQ(cluster_.ballast("user", {"create", "shop"}).exit_code, 4);
-        works("user", {"delete", "shop"});
-        EXPECT_EQ(cluster_.ballast("user", {"delete", "shop"}).exit_code, 1);
+        works("user", {"delete", "shop", "--yes"});
+        EXPECT_EQ(cluster_.ballast("user", {"delete", "shop", "--yes"}).exit_code, 1);
         works("node", {"stop", "kafka-0", "--force"});
         EXPECT_EQ(cluster_.ballast("user", {"create", "shop"}).exit_code, 3);
         EXPECT_FALSE(std::filesystem::exists(cluster_.folder() / "users/shop"));
