@@ -16,6 +16,7 @@
 #include "coordinator/admin/declared/folder_store.hpp"
 #include "coordinator/admin/declared/overrides.hpp"
 #include "coordinator/admin/declared/topic_plan.hpp"
+#include "coordinator/plan/document_steps.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/generations.hpp"
 #include "coordinator/state/declarations_file.hpp"
@@ -122,11 +123,22 @@ net::awaitable<void> start_reassignment(const DeclarationParts& parts, Declarati
     }
 }
 
-Result<DeclarationReport> apply_stored_declarations(const AdminCluster& cluster) {
+bool will_begin_to_deny(const Operation* active) {
+    if (active == nullptr || active->work.document.later.empty()) {
+        return false;
+    }
+    const auto present = document::read_accepted(active->work.document.text, "");
+    const auto last = document::read_accepted(active->work.document.later.back().text, "");
+    return present && last && begins_to_deny(*present, *last);
+}
+
+Result<DeclarationReport> apply_stored_declarations(const AdminCluster& cluster,
+                                                    bool is_about_to_deny) {
     TRY(const auto store, open_declarations(cluster, StoreUse::changes));
     ClusterKafka kafka(cluster);
-    return run_declaration_pass(*store, kafka, SystemClock(),
-                                {.active_operation = cluster.active_operation});
+    return run_declaration_pass(
+        *store, kafka, SystemClock(),
+        {.active_operation = cluster.active_operation, .is_about_to_deny = is_about_to_deny});
 }
 
 // In Kubernetes, there is no file until the gate has accepted the chart's configuration.
@@ -161,8 +173,9 @@ net::awaitable<PassOutcome> keep_once(const DeclarationParts& parts, SteadyTime 
         co_return PassOutcome::unfinished;
     }
     DeclarationReport report;
+    const bool is_about_to_deny = will_begin_to_deny(parts.book.active());
     const auto ran = co_await parts.administer([&](const AdminCluster& cluster) {
-        auto passed = apply_stored_declarations(cluster);
+        auto passed = apply_stored_declarations(cluster, is_about_to_deny);
         report =
             passed ? *std::move(passed) : DeclarationReport{.waiting = {passed.error().message}};
         return event_of_pass(report);

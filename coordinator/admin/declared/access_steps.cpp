@@ -233,13 +233,11 @@ class AccessPlanner {
         return held;
     }
 
-    // A cluster without topics has no clients yet. The operation that adds an authorizer keeps it
-    // open only until the declared ACLs exist.
+    // A cluster without topics has no clients yet.
     void settle_added(guard::AclChange& acls) {
         const auto was_applied = [&](const kafka::Acl& acl) { return was_applied_.contains(acl); };
         const bool needs_none = std::ranges::all_of(acls.added, was_applied) ||
-                                (now_.has_operation && acls.present.empty()) ||
-                                !kafka_.has_client_topics().value_or(true);
+                                now_.is_about_to_deny || !kafka_.has_client_topics().value_or(true);
         for (const auto& acl : acls.added) {
             if (needs_none || was_applied(acl)) {
                 acls.settled.insert(acl);

@@ -11,7 +11,7 @@ namespace ballast {
 // Only a newly applied file gives consents.
 struct AccessCircumstances {
     bool is_new_file = false;
-    bool has_operation = false;
+    bool is_about_to_deny = false;  // As in PassOptions.
     // The settings of these groups cannot be applied, so no consumer may join them yet.
     std::set<std::string> failed_groups = {};
 };

@@ -158,7 +158,7 @@ class DeclarationPass {
         // A consumer may join as soon as its topic and ACLs exist, and its start is then fixed.
         const AccessCircumstances circumstances{
             .is_new_file = is_new_file_,
-            .has_operation = !options_.active_operation.empty(),
+            .is_about_to_deny = options_.is_about_to_deny,
             .failed_groups = plan_group_steps(steps_, declared, is_new_file_)};
         std::set<std::string> kept;
         for (const auto& topic : declared.topics) {

@@ -12,6 +12,8 @@ struct PassOptions {
     std::optional<document::Declarations> file = {};
     bool is_preview = false;  // Kafka only validates the changes, and the file is not stored.
     std::string active_operation = {};
+    // An operation adds the authorizer, and keeps it open only until the declared ACLs exist.
+    bool is_about_to_deny = false;
 };
 
 // Plans all changes, records their consents, and then makes them. Each of the two phases stops

@@ -210,7 +210,9 @@ TEST_F(DeclaredRights, AFirstAclLocksOthersOutOnlyWithItsCode) {
 
 TEST_F(DeclaredRights, AFirstAclNeedsNoCodeInANewClusterOrWithANewAuthorizer) {
     kafka_.configuration.authorization.allow_everyone = true;
-    pass({.file = file(reader_of("a")), .active_operation = "apply-1"});
+    pass({.file = file(reader_of("a")), .active_operation = "roll-1"});
+    EXPECT_THAT(report_.refused, SizeIs(1));
+    pass({.active_operation = "apply-2", .is_about_to_deny = true});
     EXPECT_THAT(report_.refused, IsEmpty());
     kafka_.topics.clear();
     declare("topics: [{name: b}]\n" + reader_of("a, b"));
