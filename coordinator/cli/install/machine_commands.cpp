@@ -4,6 +4,8 @@
 
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
+#include "common/http/server.hpp"
+#include "coordinator/cli/client/coordinator_absence.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/config/confirm_change.hpp"
 #include "coordinator/cli/frame/command.hpp"
@@ -57,7 +59,14 @@ Json::Value installed_result(const InstalledMachine& made) {
 }
 
 Result<document::Document> ask_in_force(const ClusterFolder& folder) {
-    return document_in_force({.dir = folder.root});
+    auto in_force = document_in_force({.dir = folder.root});
+    // A failure of TLS has another code. New bundles are the repair for that.
+    if (!in_force && in_force.error().kind == ErrorKind::unreachable &&
+        (in_force.error().code.empty() || in_force.error().code == http::kBusy) &&
+        !coordinator_absence(folder)) {
+        in_force.error().kind = ErrorKind::timed_out;
+    }
+    return in_force;
 }
 
 // If the coordinator does not answer, the hosts still refuse bundles with other members.

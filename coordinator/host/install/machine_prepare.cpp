@@ -81,6 +81,9 @@ Result<void> find_current(const PrepareInputs& inputs, BundleSource& source) {
         source.has_run = true;
         return {};
     }
+    if (answer.error().kind == ErrorKind::timed_out) {
+        return std::unexpected(in_context(answer.error(), "no bundles were written"));
+    }
     TRY(source.current, read_cluster_document(source.folder));
     source.warning = fmt::format(
         "the coordinator did not report the configuration in force ({}). New nodes, and a "

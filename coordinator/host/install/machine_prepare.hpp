@@ -27,7 +27,8 @@ struct PrepareInputs {
     std::string cluster_id = {};  // of a cluster that runs
     // Whether the brokers that it has not hold no partition, so that they may go. Errors: refused.
     std::function<Result<void>(const ClusterFolder&, const document::Document&)> check_empty = {};
-    // Asks the coordinator of an existing cluster for the configuration in force.
+    // Asks the coordinator of an existing cluster for the configuration in force. The error
+    // timed_out means that it is there but busy or slow, so no older copy may be used.
     std::function<Result<document::Document>(const ClusterFolder&)> in_force = {};
     // Confirms what the bundles change in that configuration. Errors: refused.
     std::function<Result<void>(const ballast::coordinator::DocumentChange&)> confirm = {};
