@@ -247,17 +247,17 @@ std::vector<AdminRoute> access_routes() {
     auto create = admin_route("POST", "/v1/acls", create_acls<true>, "createAcls",
                               "Creates ACLs. If one of them could never match a request, none is "
                               "created",
-                              "CreatedAcls", "AclChange");
+                              "CreatedAcls", "Acls");
     auto remove = admin_route("POST", "/v1/acls/remove", remove_acls<true>, "removeAcls",
                               "Removes exactly the given ACLs. If one of them does not exist, none "
                               "is removed",
-                              "RemovedAcls", "AclChange");
-    auto plan = admin_route("POST", "/v1/plan/acls", create_acls<false>, "planAclCreation",
-                            "Shows what creating these ACLs would do to clients", "CreatedAcls",
-                            "AclChange");
-    auto plan_removal = admin_route(
-        "POST", "/v1/plan/acls/remove", remove_acls<false>, "planAclRemoval",
-        "Shows what removing these ACLs would do to clients", "RemovedAcls", "AclChange");
+                              "RemovedAcls", "Acls");
+    auto plan =
+        admin_route("POST", "/v1/plan/acls", create_acls<false>, "planAclCreation",
+                    "Shows what creating these ACLs would do to clients", "CreatedAcls", "Acls");
+    auto plan_removal =
+        admin_route("POST", "/v1/plan/acls/remove", remove_acls<false>, "planAclRemoval",
+                    "Shows what removing these ACLs would do to clients", "RemovedAcls", "Acls");
     plan.api.route.only_reads = plan_removal.api.route.only_reads = true;
     for (auto* const row : {&create, &remove, &plan, &plan_removal}) {
         row->api.route.body_limit = kAclBodyLimit;

@@ -107,7 +107,7 @@ TEST(InventoryChanges, KeepWhatEligibleLeaderReplicasDependOn) {
 TEST(InventoryChanges, SayWhereNoAuthorizerIsAsked) {
     auto present = test::full_inventory();
     present.acls.reset();
-    EXPECT_THAT(compare(present, test::full_inventory(), false).left,
+    EXPECT_THAT(compare(present, test::full_inventory(), false).postponed,
                 ElementsAre(HasSubstr("no authorizer")));
 }
 
