@@ -29,7 +29,7 @@ bool advises_restart(const Finding& finding) {
 }
 
 std::string without_api_advice(const std::string& message) {
-    return message.substr(0, message.rfind("; set /accept_"));
+    return message.substr(0, message.rfind("; set /"));
 }
 
 }  // namespace ballast::agent_api

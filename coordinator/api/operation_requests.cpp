@@ -142,13 +142,15 @@ Result<OperationRequest> read_operation_request(const Json::Value& root) {
 
 Result<OperationRequest> read_rollback_request(const Json::Value& root) {
     const JsonView view(root);
-    TRY_VOID(view.only({"accept_loss", "accept_less_security", "allow_unavailable", "reason"}));
+    TRY_VOID(view.only({"accept_loss", "accept_less_security", "allow_unavailable",
+                        "allow_client_errors", "reason"}));
     OperationRequest request;
     auto& work = request.work;
     work.kind = OperationKind::apply;
     TRY(work.document.accepts_loss, view.boolean_or("accept_loss", false));
     TRY(work.document.accepts_less_security, view.boolean_or("accept_less_security", false));
     TRY(work.options.allow_unavailable, view.boolean_or("allow_unavailable", false));
+    TRY(work.options.allow_client_errors, view.boolean_or("allow_client_errors", false));
     TRY(request.reason, read_reason(view));
     return request;
 }

@@ -15,6 +15,12 @@ Result<Json::Value> start_rollback(const PostRollback& post, ConfirmFlags flags,
             return operation;
         }
         const auto& refusal = operation.error();
+        if (refusal.code == "CLIENT_ERRORS") {
+            return fail(refusal.kind,
+                        agent_api::without_api_advice(refusal.message) +
+                            "; if that is intended, add --allow-client-errors",
+                        refusal.code);
+        }
         const bool may_lose = refusal.code == coordinator::kMayLoseRecords;
         const bool less_secure = refusal.code == coordinator::kLessSecurity;
         const char* const member = may_lose ? "accept_loss" : "accept_less_security";

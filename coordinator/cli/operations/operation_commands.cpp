@@ -169,6 +169,9 @@ int run_operations_rollback(const Reader& read, const ClusterChoice& choice, Ter
             if (read.flag("allow-unavailable")) {
                 body["allow_unavailable"] = true;
             }
+            if (read.flag("allow-client-errors")) {
+                body["allow_client_errors"] = true;
+            }
             return post_verb(chosen, "rollback", body);
         };
         return start_rollback(post, read_confirm_flags(read), terminal);
@@ -256,6 +259,7 @@ CommandSpec rollback_spec() {
         "refused: the operation is still in progress or did not change the configuration, the "
         "configuration has changed since, or the rollback is not safe now or was not confirmed");
     command.operation = OperationSpec{.restarts = true};
+    command.options.push_back(allow_client_errors_option());
     return with_confirm_options(std::move(command));
 }
 

@@ -143,7 +143,9 @@ int Up::decide() {
     for (const auto& line : start_.variable_changes()) {
         terminal_.write("  " + suggest_for(start_.name(), line) + "\n");
     }
-    return change->may_lose() || change->is_less_secure() ? confirm(*change) : kExitDone;
+    const bool asks = change->may_lose() || change->is_less_secure() ||
+                      !coordinator::irreversible_step(*change).empty();
+    return asks ? confirm(*change) : kExitDone;
 }
 
 // Nothing is written yet, so Ctrl-C at the prompt may end the process.

@@ -11,7 +11,7 @@
 #include "common/base/text.hpp"
 #include "coordinator/operations/client_check.hpp"
 #include "coordinator/plan/change_gate.hpp"
-#include "coordinator/plan/node_rule.hpp"
+#include "coordinator/plan/roll_plan.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -30,14 +30,6 @@ constexpr auto kChartRisks = std::to_array<ChartRiskRow>({
     {ChartRisk::client_errors, "client-errors", kClientErrors, "makes clients fail"},
     {ChartRisk::irreversible, "irreversible", "IRREVERSIBLE", "cannot be undone"},
 });
-
-// A refusal lists its blockers as "; CODE: message".
-bool has_excusable_blocker(std::string_view message) {
-    return message.contains("--allow-unavailable") ||
-           std::ranges::any_of(split(message, ';'), [](std::string_view part) {
-               return is_excusable(trim(part.substr(0, part.find(':'))));
-           });
-}
 
 // Never returns a number below that of an operation of this kind, even if the journal has dropped
 // that operation: the newest number then stands in for it.
@@ -66,14 +58,18 @@ std::string_view harm_of(ChartRisk risk) {
 }
 
 std::optional<ChartRisk> risk_of_refusal(const Error& refusal) {
-    if (const auto* const row =
-            std::ranges::find(kChartRisks, refusal.code, &ChartRiskRow::refusal);
-        row != kChartRisks.end()) {
-        return row->risk;
+    const auto* const row = std::ranges::find(kChartRisks, refusal.code, &ChartRiskRow::refusal);
+    return row == kChartRisks.end() ? std::nullopt : std::optional(row->risk);
+}
+
+Result<Operation> with_downtime_code(Result<Operation> begun, const ClusterView& view) {
+    if (!begun && begun.error().code == "NOT_SAFE") {
+        if (const auto plan = plan_roll(view, {.allow_unavailable = true});
+            plan.refused.empty() && !plan.costs.empty()) {
+            begun.error().code = kBlocksWrites;
+        }
     }
-    return refusal.code != "NOT_KNOWN" && has_excusable_blocker(refusal.message)
-               ? std::optional(ChartRisk::unavailable)
-               : std::nullopt;
+    return begun;
 }
 
 ChartRisks foreseen_risks(const DocumentChange& change) {

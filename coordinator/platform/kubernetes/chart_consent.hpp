@@ -33,6 +33,9 @@ using ChartRisks = std::set<ChartRisk>;
 
 // Empty if no consent overcomes this refusal.
 std::optional<ChartRisk> risk_of_refusal(const Error& refusal);
+// A restart is NOT_SAFE for many reasons. If accepting the downtime overcomes all of them, this
+// gives the refusal the code of that risk.
+Result<Operation> with_downtime_code(Result<Operation> begun, const ClusterView& view);
 // The risks that follow from the two configurations alone.
 ChartRisks foreseen_risks(const DocumentChange& change);
 

@@ -156,8 +156,10 @@ net::awaitable<std::vector<Notice>> ChartReplicas::look(PodKeeper& keeper,
     if (auto waits = wait_for(window_, change, SystemClock().wall(), &consent)) {
         notice_ = std::move(waits);
     } else if (throttle_.allows(key, SystemClock().steady())) {
-        const auto begun =
-            co_await coordinator.scale(*differs, wanted, consent.granted({.key = key}));
+        auto begun = co_await coordinator.scale(*differs, wanted, consent.granted({.key = key}));
+        if (splits) {
+            begun = with_downtime_code(std::move(begun), coordinator.view());
+        }
         notice_ = judge_wish(begun, change, SystemClock().wall(), consent);
         if (notice_ && splits && is_splitting(present) &&
             (begun || !risk_of_refusal(begun.error()))) {

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "common/agent_api/old_versions.hpp"
 #include "common/base/text.hpp"
 #include "common/document/protocol_version.hpp"
 #include "coordinator/operations/client_check.hpp"
@@ -77,7 +78,7 @@ std::optional<Notice> judge_wish(const Result<Operation>& begun, const std::stri
         if (const auto risk = risk_of_refusal(error); risk && !consent.covers(*risk)) {
             // Replicas that are out of sync may catch up.
             return not_applied(differences,
-                               "because " + error.message.substr(0, error.message.find("; set /")),
+                               "because " + agent_api::without_api_advice(error.message),
                                consent.advice(*risk),
                                risk == ChartRisk::unavailable ? Notice::Outlook::retried
                                                               : Notice::Outlook::refused);
@@ -200,6 +201,7 @@ net::awaitable<std::optional<Notice>> ChartWish::look(document::Document present
     const auto key = fmt::format("chart-{}-{}", origin.version, document::revision(wanted));
     const bool knew_cluster = has_fresh_metadata(coordinator.view());
     auto begun = co_await coordinator.begin(consent.granted(apply_request(wanted, key)));
+    begun = with_downtime_code(std::move(begun), coordinator.view());
     // Each upgrade brings a new coordinator, which refuses whatever it cannot check yet.
     if (!begun && begun.error().kind == ErrorKind::refused && !knew_cluster) {
         begun = fail(ErrorKind::refused, begun.error().message, "NOT_KNOWN");

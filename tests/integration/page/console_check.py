@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 """Each page and action of the dashboard. It takes the arguments and the cluster of page_check.py."""
 
+import re
 import subprocess
 import urllib.request
 
@@ -218,6 +219,22 @@ class Console(ConsoleDriver):
         self.confirm()
         self.see("State DONE.*rollback of", limit=120)
         self.assertNotEqual(ballast("config get kafka-0 num.io.threads"), "9")
+
+    def test_6_preview_says_what_diff_says(self):
+        self.open("configuration")
+        self.see("ballast up")
+        text = self.text("pre")
+
+        def with_config(entry):
+            return text.replace("config: {}", f"config: {{{entry}}}", 1)
+
+        self.click("Change configuration")
+        self.preview("did you mean log.retention.ms", document=with_config("log.retension.ms: 1"))
+        self.preview("5 is more than the", document=with_config("min.insync.replicas: 5"))
+        self.preview("no such key and ignores it", document=with_config("acme.gate.url: x"))
+        self.see("will restart, a few at a time: kafka-0")
+        self.preview("99 is not installed", document=re.sub(r"(version: \d+\.\d+)\.\d+", r"\1.99", text, count=1))
+        self.assertFalse(self.can_confirm())
 
     def test_7_rolling_restart_by_keyboard(self):
         def press(*keys):

@@ -73,6 +73,15 @@ TEST_F(ConfirmedRollback, NeedsItsOwnFlagForWeakerSecurity) {
     EXPECT_TRUE(start({.yes = true, .allow_less_security = true}));
 }
 
+TEST_F(ConfirmedRollback, NamesTheFlagThatCutsOffClients) {
+    const auto refuse = [](const Json::Value& /*body*/) -> Result<Json::Value> {
+        return fail(ErrorKind::refused, "cut off; set /allow_client_errors to true",
+                    "CLIENT_ERRORS");
+    };
+    EXPECT_EQ(start_rollback(refuse, {.yes = true}, terminal_).error().message,
+              "cut off; if that is intended, add --allow-client-errors");
+}
+
 TEST_F(ConfirmedRollback, RepeatsARequestOnlyWithANewConfirmation) {
     const auto requests_if_refused_with = [this](const char* code) {
         int requests = 0;

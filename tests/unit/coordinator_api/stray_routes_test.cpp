@@ -134,7 +134,10 @@ TEST_F(StrayRoutes, ARollbackMayReturnToASettingThatIsRefusedWhenItIsNew) {
     ASSERT_EQ(apply(corrected).status, 201);
     last().state = OperationState::done;
     api.document = corrected;
-    EXPECT_EQ(api.order("/v1/operations/apply-1/rollback", "").status, 201);
+    EXPECT_EQ(
+        api.order("/v1/operations/apply-1/rollback", R"({"allow_client_errors":true})").status,
+        201);
+    EXPECT_TRUE(last().work.options.allow_client_errors);
 }
 
 TEST_F(StrayRoutes, AreNamedInThePreviewWithTheOtherNodesThatRestart) {

@@ -95,9 +95,13 @@ TEST(ChartWish, ThatIsRefusedSaysWhatWouldDoIt) {
         EXPECT_THAT(said(fail(ErrorKind::refused, "harm; set /accept to true", code)),
                     AllOf(HasSubstr(consent), ::testing::Not(HasSubstr("/accept"))));
     }
-    EXPECT_THAT(said(fail(ErrorKind::refused, "not safe; RF_ONE: orders-0", "NOT_SAFE")),
+    const auto if_not_safe = [](const ClusterView& view) {
+        return said(with_downtime_code(fail(ErrorKind::refused, "", "NOT_SAFE"), view));
+    };
+    EXPECT_THAT(if_not_safe(test::cluster_of(1, 3, {{"orders", 1, {{{0}, {0}}}}})),
                 HasSubstr("[unavailable@"));
-    EXPECT_THAT(said(fail(ErrorKind::refused, "not safe; UNDER_MIN_ISR: orders-0", "NOT_SAFE")),
+    EXPECT_THAT(if_not_safe(test::cluster_of(3, 1, {})), HasSubstr("[unavailable@"));
+    EXPECT_THAT(if_not_safe(test::cluster_of(3, 3, {{"orders", 2, {{{0, 1, 2}, {0, 1}}}}})),
                 ::testing::Not(HasSubstr("confirmChange")));
     EXPECT_THAT(said(fail(ErrorKind::refused, "`ballast down`", "NOT_WHILE_IT_RUNS")),
                 ::testing::Not(HasSubstr("ballast down")));

@@ -79,11 +79,18 @@ const edit = ({ text, number: against }: ClusterDocument): Change => ({
 
 export const rollBack = (id: string): Change => ({
   label: "Roll back",
-  fields: [{ name: "loss", label: "Continue even if the earlier configuration can lose records", type: "checkbox" }],
-  preview: ({ loss }) => ({
+  fields: [
+    { name: "loss", label: "Continue even if the earlier configuration can lose records", type: "checkbox" },
+    ALLOW_ERRORS,
+  ],
+  preview: ({ loss, allow }) => ({
     summary: `This restores the cluster configuration from before ${id}, and restarts nodes if that is necessary.`,
     mustType: loss && "yes",
-    run: () => post<Operation>(`${member("operations", id)}/rollback`, { accept_loss: Boolean(loss) }).then(watch),
+    run: () =>
+      post<Operation>(`${member("operations", id)}/rollback`, {
+        accept_loss: Boolean(loss),
+        allow_client_errors: Boolean(allow),
+      }).then(watch),
   }),
 });
 
