@@ -91,7 +91,7 @@ TEST_F(Scale, OutAndInIsNotNoticedByClients) {
     const auto other = run("scale", {"kafka", "4", "--remove", "kafka-0", "--remove", "kafka-1"});
     EXPECT_EQ(other.exit_code, 4);
     EXPECT_THAT(other.err, HasSubstr("--remove names too many nodes"));
-    const auto fewer = run("scale", {"kafka", "4", "--remove", "kafka-1", "--purge"});
+    const auto fewer = run("scale", {"kafka", "4", "--remove", "kafka-1", "--purge", "--yes"});
     EXPECT_EQ(fewer.exit_code, 0) << fewer.out << fewer.err;
     EXPECT_EQ(cluster().status()["nodes"].size(), 5U);
     EXPECT_FALSE(std::filesystem::exists(cluster().node_folder("kafka-1")));

@@ -134,7 +134,7 @@ newer() {
   start_clients
   helm_demo upgrade "${logins[@]}" --set controllers.replicas=3,kafka.version="$newest"
   check "all pods get Kafka $newest" says '^apply-.*DONE' ballast operations list
-  check "its features are raised" ballast upgrade finalize
+  check "its features are raised" ballast upgrade finalize --yes
   check "clients notice nothing" clients_noticed_nothing
 }
 

@@ -98,7 +98,8 @@ TEST_F(VersionChangeOnJvms, IsCheckedFirstAndHasAWayBackUntilFinalized) {
     EXPECT_TRUE(serves_with("3.9.2"));
 
     run(0, "apply", {"--set", "kafka.version=4.4.0", "--allow-unavailable", "--wait"});
-    run(0, "upgrade", {"finalize"});
+    EXPECT_THAT(run(4, "upgrade", {"finalize"}), HasSubstr("--yes"));
+    run(0, "upgrade", {"finalize", "--yes"});
     run(0, "node", {"stop", "kafka-0", "--force"});
     EXPECT_THAT(run(4, "upgrade", {"revert"}), HasSubstr("cannot be rolled back"));
     run(0, "down");
