@@ -42,6 +42,14 @@ class VersionChangeOnJvms : public SingleKraftBroker {
         auto remove = alter;
         remove.insert(remove.end(), {"--delete-config", "log.segment.bytes"});
         run(0, "kafka", remove);
+
+        EXPECT_EQ(
+            run_command({"kcat", "-C", "-e", "-b", cluster().bootstrap(), "-t", "sessions", "-X",
+                         "api.version.request=false", "-X", "broker.version.fallback=0.9.0"})
+                .exit_code,
+            0);
+        EXPECT_THAT(run(4, "upgrade", {"--to", "4.0.2", "--dry-run"}), HasSubstr("Fetch v1"));
+        run(0, "upgrade", {"--to", "4.0.2", "--dry-run", "--allow-client-errors"});
     }
 
     // As if the topic had been created after the check.
