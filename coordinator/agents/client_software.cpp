@@ -36,7 +36,7 @@ boost::asio::awaitable<Result<std::vector<ConnectedClient>>> read_connected_clie
         }
     };
     CO_TRY_VOID(co_await visit_beans(
-        agent, "kafka.server:type=socket-server-metrics,clientSoftwareName=*,*", "connections",
+        agent, "kafka.server:type=socket-server-metrics,clientSoftwareName=*,*", {"connections"},
         limit, add));
     co_return clients;
 }
@@ -45,18 +45,22 @@ boost::asio::awaitable<Result<std::vector<DeprecatedRequest>>> read_deprecated_r
     agent_api::Agent& agent, std::chrono::milliseconds limit) {
     std::vector<DeprecatedRequest> requests;
     const auto add = [&](const VisitedBean& bean) {
-        if (const auto recent_for = stays_recent_for(bean); recent_for.count() > 0) {
+        // A fetch is counted a second time, under the role of its sender.
+        const auto request = bean.property("request");
+        const bool is_repeated = request == "FetchConsumer" || request == "FetchFollower";
+        if (const auto recent_for = stays_recent_for(bean);
+            recent_for.count() > 0 && !is_repeated) {
             requests.push_back({.software = std::string(bean.property("clientSoftwareName")),
                                 .version = std::string(bean.property("clientSoftwareVersion")),
-                                .request = std::string(bean.property("request")),
+                                .request = std::string(request),
                                 .request_version = static_cast<int>(
                                     parse_integer(bean.property("version")).value_or(0)),
                                 .recent_for = recent_for});
         }
     };
     CO_TRY_VOID(co_await visit_beans(
-        agent, "kafka.network:type=RequestMetrics,name=DeprecatedRequestsPerSec,*", "", limit,
-        add));
+        agent, "kafka.network:type=RequestMetrics,name=DeprecatedRequestsPerSec,*",
+        {"Count", "OneMinuteRate", "MeanRate"}, limit, add));
     co_return requests;
 }
 

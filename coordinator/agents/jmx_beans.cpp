@@ -46,17 +46,15 @@ double VisitedBean::number(std::string_view attribute) const {
 }
 
 boost::asio::awaitable<Result<void>> visit_beans(agent_api::Agent& agent, std::string pattern,
-                                                 std::string attribute,
+                                                 std::vector<std::string> attributes,
                                                  std::chrono::milliseconds limit,
                                                  std::function<void(const VisitedBean&)> visit) {
     constexpr int kMostPages = 50;
     std::map<std::string, std::string> query{{"pattern", pattern}, {"limit", "2000"}};
-    if (!attribute.empty()) {
-        query["attribute"] = attribute;
-    }
+    const auto wanted = "&attribute=" + join(attributes, "&attribute=");
     for (int page = 0; page < kMostPages; ++page) {
         CO_TRY(const auto text,
-               co_await agent.ask({.target = http::make_target("/v1/jmx", query)}, limit));
+               co_await agent.ask({.target = http::make_target("/v1/jmx", query) + wanted}, limit));
         CO_TRY(query["after"], visit_page(text, visit));
         if (query["after"].empty()) {
             co_return Result<void>{};

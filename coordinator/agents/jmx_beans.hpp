@@ -8,6 +8,7 @@
 #include <functional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "common/agent_api/agent.hpp"
 
@@ -24,9 +25,9 @@ struct VisitedBean {
     double number(std::string_view attribute) const;
 };
 
-// An empty `attribute` reads all of them. Errors: those of ask(), invalid.
+// The names of the attributes must need no escaping in a URL. Errors: those of ask(), invalid.
 boost::asio::awaitable<Result<void>> visit_beans(agent_api::Agent& agent, std::string pattern,
-                                                 std::string attribute,
+                                                 std::vector<std::string> attributes,
                                                  std::chrono::milliseconds limit,
                                                  std::function<void(const VisitedBean&)> visit);
 

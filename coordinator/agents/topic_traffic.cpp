@@ -12,7 +12,7 @@ boost::asio::awaitable<Result<void>> add_meter(agent_api::Agent& agent, const ch
                                                TopicTraffic& traffic,
                                                std::chrono::milliseconds limit) {
     return visit_beans(agent, fmt::format("kafka.server:type=BrokerTopicMetrics,name={},*", meter),
-                       "OneMinuteRate", limit, [&traffic](const VisitedBean& bean) {
+                       {"OneMinuteRate"}, limit, [&traffic](const VisitedBean& bean) {
                            if (const auto topic = bean.property("topic"); !topic.empty()) {
                                traffic[std::string(topic)] += bean.number("OneMinuteRate");
                            }

@@ -22,8 +22,12 @@ class OneBeanAgent final : public agent_api::Agent {
   public:
     std::string bean;
 
-    boost::asio::awaitable<Result<std::string>> ask(http::ClientRequest /*request*/,
+    boost::asio::awaitable<Result<std::string>> ask(http::ClientRequest request,
                                                     std::chrono::milliseconds /*limit*/) override {
+        // An agent sends only the attributes that are named, unless just one bean matches.
+        for (const std::string attribute : {"Count", "OneMinuteRate", "MeanRate"}) {
+            EXPECT_THAT(request.target, HasSubstr("attribute=" + attribute));
+        }
         co_return R"({"beans":[)" + bean + "]}";
     }
 };
