@@ -40,7 +40,8 @@ INCLUDES = [
 # These read messages of Kafka or the JVM, apart from the first two: errors.cpp only extracts a hint.
 READS_MESSAGES = ["common/agent_api/old_versions", "coordinator/cli/output/errors", "common/agent_api/client_errors",
                   "coordinator/admin/(cluster_kafka|support/thread_dump|topics/refusals)",
-                  "coordinator/agents/setting_rules", "coordinator/cli/security/acl_uses"]
+                  "coordinator/agents/setting_rules", "coordinator/cli/security/acl_uses",
+                  "coordinator/plan/requested_stop"]  # It finds the command that a user would paste from an advice.
 
 # (files, call, except for files, why)
 CALLS = [
