@@ -121,7 +121,7 @@ public class Applications {
     switch (words[0]) {
       case "create" -> {
         var configs = new HashMap<String, String>();
-        for (int i = 3; i < words.length; i++) configs.put(words[i].split("=")[0], words[i].split("=")[1]);
+        for (int i = 3; i < words.length; i++) configs.put(words[i].split("=")[0], words[i].split("=", 2)[1]);
         admin.createTopics(List.of(new NewTopic(words[1], Integer.parseInt(words[2]), (short) 1).configs(configs))).all().get();
         producer.partitionsFor(words[1]);
       }

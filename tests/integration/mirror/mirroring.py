@@ -52,7 +52,7 @@ class Mirroring(unittest.TestCase):
         self.addCleanup(self.kafka.stop)
         self.addCleanup(self.print_mirror_log)
 
-    def start_source(self, settings):
+    def start_source(self, settings, **options):
         single = (
             "default.replication.factor",
             "min.insync.replicas",
@@ -61,7 +61,8 @@ class Mirroring(unittest.TestCase):
             "transaction.state.log.min.isr",
             "transaction.state.log.num.partitions",
         )
-        self.kafka.start(dict.fromkeys(single, 1) | {"group.initial.rebalance.delay.ms": 0} | settings)
+        settings = dict.fromkeys(single, 1) | {"group.initial.rebalance.delay.ms": 0} | settings
+        self.kafka.start(settings, **options)
 
     def start_target(self, text):
         file = self.folder / "cluster.yaml"
