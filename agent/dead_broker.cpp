@@ -17,7 +17,8 @@ boost::asio::awaitable<void> Agent::deregister_broker() {
     }
     const auto ended = clock_.steady();
     const auto properties = co_await run_blocking(
-        disk_, [file = in_.folders.config() / "server.properties"] { return read_file(file); });
+        disk_,
+        [file = in_.folders.config() / file_name::kServerProperties] { return read_file(file); });
     const auto removed = properties
                              ? co_await deregister(dead_broker(in_.identity, *properties, ended))
                              : std::unexpected(properties.error());

@@ -83,8 +83,9 @@ tls::Renewal::Parts renewed_certificates(const Coordinator::Inputs& inputs,
                                          net::any_io_executor executor, net::thread_pool& disk,
                                          std::function<void(const std::string&)> log) {
     const auto pki = inputs.tokens.parent_path() / inputs.identity.pki;
-    const tls::Files files{
-        .ca = pki / "ca.crt", .certificate = pki / "node.crt", .key = pki / "node.key"};
+    const tls::Files files{.ca = pki / file_name::kCaCertificate,
+                           .certificate = pki / file_name::kNodeCertificate,
+                           .key = pki / file_name::kNodeKey};
     tls::Renewal::Parts parts{
         .executor = std::move(executor),
         .disk = disk,

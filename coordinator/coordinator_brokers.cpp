@@ -37,8 +37,9 @@ constexpr std::chrono::milliseconds kSettings{5000};  // each question to a brok
 net::awaitable<void> Coordinator::keep_inventory(std::string operation) {
     // With ZooKeeper, only the controller lists the reassignments.
     const auto* const controller = way_to_controller(keeper_.view());
-    const auto* const broker =
-        controller != nullptr && controller->state == "SERVING" ? controller : serving_broker();
+    const auto* const broker = controller != nullptr && controller->state == node_state::kServing
+                                   ? controller
+                                   : serving_broker();
     const auto kept = broker == nullptr
                           ? fail(ErrorKind::unreachable, "no broker is serving")
                           : co_await keep_inventory_of(*keeper_.agent(broker->name), operation);
@@ -81,7 +82,7 @@ net::awaitable<Result<std::vector<kafka::FeatureLevel>>> Coordinator::read_featu
 const NodeView* Coordinator::serving_broker() {
     const auto& nodes = keeper_.view().nodes;
     const auto found = std::ranges::find_if(nodes, [](const NodeView& node) {
-        return node.role == Role::kafka && node.state == "SERVING";
+        return node.role == Role::kafka && node.state == node_state::kServing;
     });
     return found == nodes.end() ? nullptr : &*found;
 }
@@ -92,7 +93,7 @@ net::awaitable<Result<std::vector<SettingDrift>>> Coordinator::find_drift_now(
     const auto nodes = keeper_.view().nodes;
     std::vector<SettingDrift> all;
     for (const auto& node : nodes) {
-        if (node.role != Role::kafka || node.state != "SERVING") {
+        if (node.role != Role::kafka || node.state != node_state::kServing) {
             continue;
         }
         CO_TRY(const auto found,
@@ -115,8 +116,9 @@ net::awaitable<Result<std::vector<SettingDrift>>> Coordinator::find_drift_now(
     }
     for (auto& drift : stored_drift(*stored, documented, settings_.own(), keeper_.view())) {
         const auto node = std::ranges::find(nodes, drift.node, &NodeView::name);
-        if (node == nodes.end() ? none_serves
-                                : node->state != "SERVING" && !is_our_limit(drift.name, node->id)) {
+        if (node == nodes.end()
+                ? none_serves
+                : node->state != node_state::kServing && !is_our_limit(drift.name, node->id)) {
             all.push_back(std::move(drift));
         }
     }
@@ -140,7 +142,7 @@ net::awaitable<std::map<std::int32_t, DiskUse>> Coordinator::read_disks() {
     const auto nodes = keeper_.view().nodes;
     std::map<std::int32_t, DiskUse> disks;
     for (const auto& node : nodes) {
-        if (node.role == Role::kafka && node.state == "SERVING") {
+        if (node.role == Role::kafka && node.state == node_state::kServing) {
             if (auto use = co_await read_disk_use(*keeper_.agent(node.name), {}, kSettings)) {
                 disks[node.id] = *std::move(use);
                 if (auto traffic =

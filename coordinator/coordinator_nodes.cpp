@@ -95,9 +95,9 @@ boost::asio::awaitable<Result<void>> Coordinator::administer(AdminWork work) {
             cluster.agents = stand_ins->relays;
         } else {
             // The event loop replaces the certificates of its own TLS context at any time.
-            TRY(auto context, tls::client_context({.ca = pki / "ca.crt",
-                                                   .certificate = pki / "node.crt",
-                                                   .key = pki / "node.key"}));
+            TRY(auto context, tls::client_context({.ca = pki / file_name::kCaCertificate,
+                                                   .certificate = pki / file_name::kNodeCertificate,
+                                                   .key = pki / file_name::kNodeKey}));
             cluster.agents = agents_with(std::move(context), in_.placement);
         }
         if (auto event = work(cluster); !event.empty()) {

@@ -6,6 +6,7 @@
 
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
+#include "common/cluster/file_name.hpp"
 
 namespace ballast::coordinator {
 void EventLog::add(WallTime at, const std::string& message) const {
@@ -18,7 +19,7 @@ void EventLog::add(WallTime at, const std::string& message) const {
     if (!make_folders(folder_, kPrivateFolder)) {
         return;
     }
-    const auto file = folder_ / "events.log";
+    const auto file = folder_ / file_name::kEvents;
     std::error_code error;
     if (const auto size = std::filesystem::file_size(file, error); !error && size >= most_) {
         std::filesystem::rename(file, folder_ / "events.log.1", error);

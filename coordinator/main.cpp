@@ -102,7 +102,7 @@ Result<Coordinator::Inputs> load(const RunVerb& verb) {
     TRY(inputs.platform, platform_of(verb));
     TRY_VOID(inputs.platform->prepare());
     const auto& folder = verb.node_dir;
-    const auto file = folder / "coordinator.json";
+    const auto file = folder / file_name::kCoordinator;
     TRY(const auto text, read_file(file));
     auto identity = parse_coordinator_identity(text);
     if (!identity) {
@@ -118,8 +118,9 @@ Result<Coordinator::Inputs> load(const RunVerb& verb) {
     }
     const auto pki =
         folder / inputs.identity.pki;  // operator/ takes an absolute right side as it is
-    const tls::Files files{
-        .ca = pki / "ca.crt", .certificate = pki / "node.crt", .key = pki / "node.key"};
+    const tls::Files files{.ca = pki / file_name::kCaCertificate,
+                           .certificate = pki / file_name::kNodeCertificate,
+                           .key = pki / file_name::kNodeKey};
     if (!inputs.platform->stand_ins()) {
         TRY(inputs.agents, tls::client_context(files));
     }

@@ -52,7 +52,7 @@ std::string in_words(std::string_view refusal) {
 
 // By which a broker meets the others, as it was started.
 std::string listener_in_use(const NodeFolder& folders) {
-    const auto properties = read_file(folders.config() / "server.properties").value_or("");
+    const auto properties = read_file(folders.config() / file_name::kServerProperties).value_or("");
     return parse_properties(properties)["inter.broker.listener.name"];
 }
 
@@ -63,7 +63,7 @@ struct Meeting {
 };
 
 Result<Meeting> as_broker(const NodeFolder& folders, const NodeIdentity& identity) {
-    const auto properties = read_file(folders.config() / "server.properties").value_or("");
+    const auto properties = read_file(folders.config() / file_name::kServerProperties).value_or("");
     auto listener = listener_in_use(folders);
     std::string password;
     if (replication_in(properties) == ReplicationSecurity::sasl) {

@@ -125,7 +125,7 @@ Result<Agent::Inputs> agent_inputs(const RunVerb& verb) {
         inputs.asks_for_birth = cluster.asks_for_birth(role) ||
                                 (role == Role::zookeeper && !cluster.coordinator.empty());
     }
-    if (const auto properties = read_file(inputs.folders.config() / "server.properties")) {
+    if (const auto properties = read_file(inputs.folders.config() / file_name::kServerProperties)) {
         inputs.metadata_from = metadata_from(*properties);
     }
     const char* fd = getenv("BALLAST_INIT_FD");

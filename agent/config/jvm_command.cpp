@@ -33,17 +33,17 @@ struct Program {
 // Kafka's page cache needs the rest of the memory; a ZooKeeper holds its tree in the heap.
 constexpr ByRole<Program> kPrograms{
     .kafka = {"kafka.Kafka",
-              "server.properties",
+              file_name::kServerProperties,
               256 * kMebi,
               6 * kGibi,
               {"KAFKA_JMX_OPTS", "KAFKA_LOG4J_OPTS", "KAFKA_OPTS"}},
     .zookeeper = {"org.apache.zookeeper.server.quorum.QuorumPeerMain",
-                  "zoo.cfg",
+                  file_name::kZooCfg,
                   128 * kMebi,
                   4 * kGibi,
                   {"SERVER_JVMFLAGS", "JVMFLAGS", ""}},
     .controller = {"kafka.Kafka",
-                   "server.properties",
+                   file_name::kServerProperties,
                    128 * kMebi,
                    4 * kGibi,
                    {"KAFKA_JMX_OPTS", "KAFKA_LOG4J_OPTS", "KAFKA_OPTS"}},
@@ -122,7 +122,7 @@ class CommandBuilder {
         TRY_VOID(add_variable_or("KAFKA_GC_LOG_OPTS", {gc_log()}));
         add("-XX:ErrorFile=" + with_plain_percents((in_.paths.log / "").string()) +
             "hs_err_pid%p.log");
-        add("-Dlog4j.configuration=" + file_url(in_.paths.config / "log4j.properties"));
+        add("-Dlog4j.configuration=" + file_url(in_.paths.config / file_name::kLog4j));
         add("-Dkafka.logs.dir=" + in_.paths.log.string());
         add_security();
         add_scram_correction();

@@ -19,7 +19,7 @@ void render_kafka(const document::Document& document, const NodeIdentity& identi
     if (identity.quorum.is_used() && std::ranges::find(dirs, present.metadata_dir) != dirs.end()) {
         properties += property_line("metadata.log.dir", present.metadata_dir.string());
     }
-    out.push_back({paths.config / "server.properties", std::move(properties)});
+    out.push_back({paths.config / file_name::kServerProperties, std::move(properties)});
     if (auto krb5 = render_krb5_conf(document.security); !krb5.empty()) {
         out.push_back({paths.config / kKrb5Conf, std::move(krb5)});
     }
@@ -37,7 +37,7 @@ void render_zookeeper(const document::Document& document, const NodeIdentity& id
                                ? std::move(wanted)
                                : render_joining_config(present.members, wanted, identity.id)});
     }
-    out.push_back({paths.config / "zoo.cfg",
+    out.push_back({paths.config / file_name::kZooCfg,
                    render_zoo_cfg(document, identity, paths, dynamic_file, present.super_digest)});
 }
 
@@ -47,7 +47,7 @@ std::vector<RenderedFile> render_node(const document::Document& document,
                                       const NodeIdentity& identity, const NodePaths& paths,
                                       const PresentFiles& present) {
     std::vector<RenderedFile> out;
-    out.push_back({paths.config / "log4j.properties", render_log4j(document, identity.role)});
+    out.push_back({paths.config / file_name::kLog4j, render_log4j(document, identity.role)});
     switch (identity.role) {
         case Role::kafka:
         case Role::controller:

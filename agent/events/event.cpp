@@ -3,6 +3,7 @@
 #include <array>
 
 #include "common/base/utf8.hpp"
+#include "common/cluster/node_state.hpp"
 
 namespace ballast::agent {
 namespace {
@@ -15,7 +16,7 @@ LogLevel level_of(const NodeEvent& event) {
     if (event.kind == EventKind::warning || event.kind == EventKind::refusal) {
         return LogLevel::warn;
     }
-    const bool stuck = event.state == "HELD" || event.state == "FROZEN";
+    const bool stuck = event.state == node_state::kHeld || event.state == node_state::kFrozen;
     return event.kind == EventKind::transition && stuck ? LogLevel::error : LogLevel::info;
 }
 

@@ -9,6 +9,7 @@
 #include "common/base/files.hpp"
 #include "common/base/properties.hpp"
 #include "common/base/text.hpp"
+#include "common/cluster/file_name.hpp"
 #include "common/cluster/partition_name.hpp"
 
 namespace ballast::agent {
@@ -34,7 +35,7 @@ std::set<std::string> logs_in(const fs::path& dir, std::error_code& error) {
 
 // kafka.server.BrokerMetadataCheckpoint: version 0 has broker.id, version 1 has node.id.
 void read_meta(const fs::path& dir, DirFacts& facts) {
-    const auto file = dir / "meta.properties";
+    const auto file = dir / file_name::kMetaProperties;
     const auto text = read_file(file, 64U << 10U);
     if (!text) {
         if (text.error().kind != ErrorKind::not_found) {

@@ -7,6 +7,7 @@
 
 #include "agent/facts/log_dir.hpp"
 #include "common/base/bytes.hpp"
+#include "common/cluster/file_name.hpp"
 #include "common/cluster/partition_name.hpp"
 #include "common/document/controller_listeners.hpp"
 #include "common/document/protocol_version.hpp"
@@ -17,7 +18,6 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr const char* kMeta = "meta.properties";
 constexpr const char* kVoters = "00000000000000000000-0000000000.checkpoint";
 
 // Known to all of the quorum without a word between them.
@@ -63,7 +63,7 @@ bool has_records(const fs::path& dir) {
 
 Result<void> format_dir(const fs::path& dir, const NodeIdentity& identity, kafka::Uuid id,
                         FileCalls& calls) {
-    return write(dir / kMeta,
+    return write(dir / file_name::kMetaProperties,
                  fmt::format("version=1\ncluster.id={}\nnode.id={}\ndirectory.id={}\n",
                              identity.quorum.cluster_id, identity.id, id.text()),
                  calls);
@@ -78,7 +78,7 @@ Result<void> format_log_dirs(const std::vector<fs::path>& dirs, const NodeIdenti
     std::size_t failed = 0;
     for (const auto& dir : dirs) {
         std::error_code error;
-        if (fs::exists(dir / kMeta, error)) {
+        if (fs::exists(dir / file_name::kMetaProperties, error)) {
             continue;
         }
         if (has_records(dir)) {
@@ -87,7 +87,7 @@ Result<void> format_log_dirs(const std::vector<fs::path>& dirs, const NodeIdenti
                 fmt::format(
                     "{0} contains records but no {1}, which identifies their owner; restore the "
                     "file from a copy of the volume, or give the node an empty volume",
-                    dir.string(), kMeta),
+                    dir.string(), file_name::kMetaProperties),
                 "NOT_FORMATTED");
         }
         const bool is_first = dir == dirs.front() && begins;

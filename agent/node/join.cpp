@@ -73,9 +73,9 @@ Result<void> take_credentials(const JoinInputs& inputs, FileCalls& calls) {
                 system_error("cannot create " + inputs.folder.pki().string(), error.value()));
         }
     }
-    const std::array files{std::pair{"ca.crt", inputs.folder.ca_certificate()},
-                           std::pair{"node.key", inputs.folder.key()},
-                           std::pair{"node.crt", inputs.folder.certificate()},
+    const std::array files{std::pair{file_name::kCaCertificate, inputs.folder.ca_certificate()},
+                           std::pair{file_name::kNodeKey, inputs.folder.key()},
+                           std::pair{file_name::kNodeCertificate, inputs.folder.certificate()},
                            std::pair{kReplicationPassword, replication_password(inputs.folder)}};
     for (const auto& [name, file] : files) {
         TRY(const auto content, read_file(inputs.pki / name));
@@ -95,14 +95,14 @@ Result<void> take_first_document(const JoinInputs& inputs, const ClusterNodes& c
         TRY(const auto password, read_file(inputs.pki / kReplicationPassword));
         // Without the key, the chart's configuration is the only one that has the secrets.
         const auto text = unseal_text(*sealed, first_password_file(password));
-        file = text ? inputs.secrets / "cluster.yaml" : inputs.document;
+        file = text ? inputs.secrets / file_name::kDocument : inputs.document;
         TRY_VOID(text ? write_file_durably(file, *text, kPrivateFile, calls) : Result<void>());
     }
     if (!born && !cluster.born_together) {
         TRY(const auto given, read_document(file));
         const auto document = document::with_principal_mapping(given, nullptr);
         if (document.kafka.config != given.kafka.config) {
-            file = inputs.secrets / "cluster.yaml";
+            file = inputs.secrets / file_name::kDocument;
             TRY_VOID(write_file_durably(file, document::to_yaml(document), kPrivateFile, calls));
         }
     }

@@ -134,7 +134,7 @@ void compare_with_record(const NodeFolder& folders, const document::Document& do
         }
     }
     for (const auto& name : dropped_dirs(folders, document)) {
-        if (auto dir = path_of_dir(folders, name); !has_entry(dir, "meta.properties")) {
+        if (auto dir = path_of_dir(folders, name); !has_entry(dir, file_name::kMetaProperties)) {
             dirs.push_back({.path = std::move(dir)});
         }
     }

@@ -30,7 +30,6 @@ namespace {
 namespace fs = std::filesystem;
 using agent_api::LogPosition;
 
-constexpr const char* kRecoveryFile = "quorum-recovery.json";
 // It keeps a log blocked although a later recovery has a higher offset.
 constexpr const char* kMissedRecoveryFile = "missed-quorum-recovery";
 // In state/, it names the recovery for which an operator has accepted the loss of newer records,
@@ -46,13 +45,13 @@ Json::Value json_in_file(const fs::path& file) {
 }
 
 LogPosition recovery_named_in(const fs::path& folder) {
-    return agent_api::read_log_position(json_in_file(folder / kRecoveryFile))
+    return agent_api::read_log_position(json_in_file(folder / file_name::kQuorumRecovery))
         .value_or(LogPosition{});
 }
 
 Result<void> name_recovery_in(const fs::path& folder, LogPosition recovery, FileCalls& calls) {
     TRY_VOID(make_folders(folder, kPrivateFolder));
-    return write_file_durably(folder / kRecoveryFile, to_json(to_json_value(recovery)),
+    return write_file_durably(folder / file_name::kQuorumRecovery, to_json(to_json_value(recovery)),
                               kPrivateFile, calls);
 }
 
@@ -208,7 +207,7 @@ LogPosition MetadataVolume::known_recovery() const {
 }
 
 Result<std::string> MetadataVolume::directory_id() const {
-    const auto file = log_.parent_path() / "meta.properties";
+    const auto file = log_.parent_path() / file_name::kMetaProperties;
     auto text = read_file(file);
     if (!text) {
         return text.error().kind == ErrorKind::not_found ? std::string() : text;

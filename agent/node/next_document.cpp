@@ -47,7 +47,7 @@ bool versions_differ(const std::string& proven, const std::string& accepted) {
 }
 
 fs::path offer_file(const NodeFolder& folders) {
-    return folders.state() / "next.json";
+    return folders.state() / file_name::kNextDocument;
 }
 // The last one that the node served by, while the new one has yet to show that.
 fs::path proven_file(const NodeFolder& folders) {

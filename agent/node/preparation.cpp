@@ -85,8 +85,9 @@ std::vector<std::filesystem::path> data_folders(const document::Document& docume
                                                 const NodeIdentity& identity,
                                                 const NodePaths& paths) {
     auto folders = data_dirs(document, identity.role, paths);
-    constexpr ByRole<std::string_view> kProofs{
-        .kafka = "meta.properties", .zookeeper = "version-2", .controller = "meta.properties"};
+    constexpr ByRole<std::string_view> kProofs{.kafka = file_name::kMetaProperties,
+                                               .zookeeper = "version-2",
+                                               .controller = file_name::kMetaProperties};
     const auto proof = kProofs[identity.role];
     std::erase_if(folders, [&](const auto& folder) {
         std::error_code ignored;

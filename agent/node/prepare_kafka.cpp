@@ -43,7 +43,7 @@ Result<void> prepare_kafka_volume(const document::Document& document, const Node
 // with this one. Only `ballast up`, when it finds no broker running, makes all of them read the
 // choice again (coordinator/state/replication_choice.cpp).
 ReplicationSecurity present_replication(const NodeFolder& folders) {
-    const auto last = read_file(folders.config() / "server.properties");
+    const auto last = read_file(folders.config() / file_name::kServerProperties);
     if (const auto known = last ? replication_in(*last) : std::nullopt) {
         return *known;
     }
@@ -54,7 +54,7 @@ ReplicationSecurity present_replication(const NodeFolder& folders) {
 }
 
 Result<std::vector<std::string>> controller_overrides(const NodeFolder& folders) {
-    TRY(const auto text, read_file(folders.config() / "server.properties"));
+    TRY(const auto text, read_file(folders.config() / file_name::kServerProperties));
     auto properties = parse_properties(text);
     if (properties["process.roles"] != "broker,controller") {
         return fail(ErrorKind::refused, "this node did not run as both broker and controller");

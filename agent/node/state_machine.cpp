@@ -6,6 +6,7 @@
 #include <array>
 
 #include "common/base/text.hpp"
+#include "common/cluster/node_state.hpp"
 
 namespace ballast::agent {
 namespace {
@@ -83,8 +84,9 @@ constexpr std::array kTransitions{
 };
 
 constexpr std::array<std::string_view, kStateCount> kStateNames{
-    "STOPPED", "PREPARING", "STARTING", "RECOVERING", "SERVING",
-    "FROZEN",  "DRAINING",  "BACKOFF",  "HELD"};
+    node_state::kStopped,    node_state::kPreparing, node_state::kStarting,
+    node_state::kRecovering, node_state::kServing,   node_state::kFrozen,
+    node_state::kDraining,   node_state::kBackoff,   node_state::kHeld};
 constexpr std::array<std::string_view, kEventCount> kEventNames{
     "start_wanted",  "stop_wanted",    "hold_wanted", "adopted",     "prepared",
     "must_wait",     "must_not_start", "look_again",  "jvm_started", "start_failed",

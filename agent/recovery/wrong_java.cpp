@@ -10,6 +10,7 @@
 #include "agent/recovery/broker_end.hpp"
 #include "agent/recovery/log_text.hpp"
 #include "common/base/text.hpp"
+#include "common/cluster/limits.hpp"
 
 namespace ballast::agent {
 namespace wrong_java {
@@ -18,7 +19,6 @@ namespace {
 constexpr std::string_view kCode = "WRONG_JAVA";
 constexpr std::string_view kNextStep =
     "install a newer Java (Ballast is tested with Java 17), then ";
-constexpr int kOldestJava = 11;
 constexpr std::chrono::seconds kLookAgain{10};
 
 std::optional<StartVerdict> before_start(const StartFacts& facts) {

@@ -12,7 +12,7 @@ boost::asio::awaitable<Result<agent_api::ControllerPorts>> test_controller_ports
     NodeFolder folders, boost::asio::thread_pool& disk) {
     constexpr std::chrono::seconds kLoginLimit{3};
     CO_TRY(const auto properties, co_await run_blocking(disk, [folders] {
-               return read_file(folders.config() / "server.properties");
+               return read_file(folders.config() / file_name::kServerProperties);
            }));
     const auto open = document::controller_listeners_in(properties);
     agent_api::ControllerPorts ports{.used = open.empty() ? 0 : open.front().port};

@@ -35,7 +35,7 @@ Result<PeerLogin> PeerLogin::for_brokers(const NodeFolder& folders,
 }
 
 Result<PeerLogin> PeerLogin::for_quorum(const NodeFolder& folders) {
-    TRY(const auto properties, read_file(folders.config() / "server.properties"));
+    TRY(const auto properties, read_file(folders.config() / file_name::kServerProperties));
     const auto open = document::controller_listeners_in(properties);
     return for_brokers(folders,
                        open.empty() ? document::original_controller_listener() : open.front());

@@ -58,7 +58,7 @@ FetchedState FetchedSecrets::state_of(const WantedSecret& wanted) {
             publish(wanted, kept.files, [](const auto&) { return Result<void>{}; }).has_value();
     }
     if (kept.files.content.contains(kIssued)) {
-        const auto validity = tls::validity(kept.files.content["tls.crt"]);
+        const auto validity = tls::validity(kept.files.content[file_name::kTlsCertificate]);
         state.issued = validity ? std::optional(*validity) : std::nullopt;
     }
     return state;

@@ -51,7 +51,7 @@ Result<bool> update_store(const fs::path& secrets, const ListenerStore& store, W
 tls::Files given_files(const fs::path& folder, bool may_lack_ca) {
     auto files = tls::files_in(folder);
     if (!may_lack_ca && files.ca == files.certificate) {
-        files.ca = folder / "ca.crt";
+        files.ca = folder / file_name::kCaCertificate;
     }
     return files;
 }

@@ -9,6 +9,7 @@
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "common/base/utf8.hpp"
+#include "common/cluster/file_name.hpp"
 
 namespace ballast::agent {
 namespace {
@@ -150,14 +151,17 @@ Result<SecretFiles> read_vault_secret(const Json::Value& answer, VaultEngine eng
     // The file has one name, whatever the field's is.
     const std::vector<std::pair<std::string, std::string>> fields =
         wanted.field.empty()
-            ? std::vector<std::pair<std::string, std::string>>{{"tls.crt", "tls.crt"},
-                                                               {"tls.key", "tls.key"},
-                                                               {"ca.crt", "ca.crt"}}
+            ? std::vector<std::pair<std::string, std::string>>{{file_name::kTlsCertificate,
+                                                                file_name::kTlsCertificate},
+                                                               {file_name::kTlsKey,
+                                                                file_name::kTlsKey},
+                                                               {file_name::kCaCertificate,
+                                                                file_name::kCaCertificate}}
             : std::vector<std::pair<std::string, std::string>>{{kKeytabFile, wanted.field}};
     SecretFiles files;
     for (const auto& [file, field] : fields) {
         auto text = data.string(field.c_str());
-        if (!text && file == "ca.crt" && wanted.may_lack_ca) {
+        if (!text && file == file_name::kCaCertificate && wanted.may_lack_ca) {
             continue;
         }
         if (!text) {
@@ -173,13 +177,13 @@ Result<SecretFiles> read_vault_certificate(const Json::Value& answer, std::strin
     TRY(const auto data, checked(JsonView(answer).object("data")));
     SecretFiles files;
     TRY(auto shown, checked(data.string("certificate")));
-    TRY(files.content["ca.crt"], checked(data.string("issuing_ca")));
+    TRY(files.content[file_name::kCaCertificate], checked(data.string("issuing_ca")));
     TRY(const auto between, checked(data.strings("ca_chain")));
     for (const auto& authority : between) {
         shown += (shown.ends_with('\n') ? "" : "\n") + authority;
     }
-    files.content["tls.crt"] = std::move(shown);
-    auto& key = files.content["tls.key"];
+    files.content[file_name::kTlsCertificate] = std::move(shown);
+    auto& key = files.content[file_name::kTlsKey];
     if (own_key.empty()) {
         TRY(key, checked(data.string("private_key")));
     } else {

@@ -7,6 +7,7 @@
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
+#include "common/cluster/file_name.hpp"
 #include "common/document/vault.hpp"
 #include "common/net/address.hpp"
 #include "common/net/blocking.hpp"
@@ -187,7 +188,7 @@ VaultStore::Awaitable<SecretFiles> VaultStore::read(http::KeptClient& client,
     if (mount.engine == VaultEngine::pki) {
         CO_TRY(const auto trusted, co_await issuers(client, mount.path));
         CO_TRY(auto files, co_await certificate(client, wanted));
-        auto& truststore = files.content["ca.crt"];
+        auto& truststore = files.content[file_name::kCaCertificate];
         for (const auto& issuer : trusted) {
             if (!truststore.contains(trim(issuer))) {
                 truststore += (truststore.ends_with('\n') ? "" : "\n") + issuer;

@@ -61,7 +61,7 @@ DiskLook look_at_disks(const PreparationInputs& inputs, pid_t jvm) {
     }
     look.has_cluster_id = std::ranges::any_of(look.dirs, [](const DirFacts& dir) {
         std::error_code error;
-        return std::filesystem::exists(dir.path / "meta.properties", error) || error;
+        return std::filesystem::exists(dir.path / file_name::kMetaProperties, error) || error;
     });
     look.needed_free_bytes = needed_free_bytes(*document, inputs.identity.role, look.dirs);
     if (const auto volume = MetadataVolume::of(inputs.folders, inputs.identity)) {

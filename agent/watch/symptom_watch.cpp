@@ -48,8 +48,8 @@ JvmSetup read_jvm_setup(const NodeFolder& folders, const NodeIdentity& identity)
         setup.directories = data_dirs(*document, identity.role, paths_of(folders, identity));
     }
     if (identity.role == Role::kafka) {
-        setup.limits = read_connection_limits(
-            parse_properties(read_file(folders.config() / "server.properties").value_or("")));
+        setup.limits = read_connection_limits(parse_properties(
+            read_file(folders.config() / file_name::kServerProperties).value_or("")));
     }
     return setup;
 }

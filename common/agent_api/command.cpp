@@ -9,6 +9,7 @@
 
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
+#include "common/cluster/limits.hpp"
 
 namespace ballast::agent_api {
 namespace {
@@ -16,7 +17,6 @@ namespace {
 constexpr std::array<std::string_view, 9> kVerbs{"start",         "stop",        "restart",
                                                  "shutdown",      "hold",        "release",
                                                  "upgrade_agent", "thread_dump", "claim"};
-constexpr std::size_t kLongestPath = 4096;
 
 bool is_id(std::string_view text) {
     return !text.empty() && text.size() <= 64 && std::ranges::all_of(text, [](char c) {

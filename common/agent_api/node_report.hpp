@@ -16,6 +16,7 @@
 
 #include "common/base/clock.hpp"
 #include "common/cluster/node_identity.hpp"
+#include "common/cluster/node_state.hpp"
 #include "common/zookeeper/server_status.hpp"
 
 namespace ballast::agent_api {

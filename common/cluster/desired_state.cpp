@@ -45,8 +45,9 @@ Result<DesiredState> read_desired_state(const NodeFolder& node) {
     DesiredState state{.members = read_file(node.nodes()).value_or("")};
     TRY(state.configuration, read_file(node.accepted()));
     // An offer for a command is part of an unfinished change.
-    if (const auto offer = parse_json(read_file(node.state() / "next.json").value_or(""),
-                                      {.bytes = kLargestDesiredState});
+    if (const auto offer =
+            parse_json(read_file(node.state() / file_name::kNextDocument).value_or(""),
+                       {.bytes = kLargestDesiredState});
         offer && JsonView(*offer).string("command") == "") {
         state.configuration = JsonView(*offer).string("document").value_or(state.configuration);
     }

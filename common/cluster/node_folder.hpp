@@ -3,24 +3,26 @@
 
 #include <filesystem>
 
+#include "common/cluster/file_name.hpp"
+
 namespace ballast {
 
 struct NodeFolder {
     std::filesystem::path root;
 
-    std::filesystem::path identity() const { return root / "node.json"; }
+    std::filesystem::path identity() const { return root / file_name::kNode; }
     // Who is who in the cluster (cluster_nodes.hpp); missing on a laptop.
-    std::filesystem::path nodes() const { return root / "nodes.json"; }
+    std::filesystem::path nodes() const { return root / file_name::kNodes; }
     // The variables that its JVM was started with (common/jvm_options/variables.hpp); may hold
     // secrets.
-    std::filesystem::path variables() const { return root / "environment.json"; }
+    std::filesystem::path variables() const { return root / file_name::kEnvironment; }
     // A broker's rack, where its machine says it (agent/node/machine_rack.hpp).
-    std::filesystem::path machine_rack() const { return root / "rack.json"; }
+    std::filesystem::path machine_rack() const { return root / file_name::kRack; }
 
     std::filesystem::path pki() const { return root / "pki"; }
-    std::filesystem::path ca_certificate() const { return pki() / "ca.crt"; }
-    std::filesystem::path certificate() const { return pki() / "node.crt"; }
-    std::filesystem::path key() const { return pki() / "node.key"; }
+    std::filesystem::path ca_certificate() const { return pki() / file_name::kCaCertificate; }
+    std::filesystem::path certificate() const { return pki() / file_name::kNodeCertificate; }
+    std::filesystem::path key() const { return pki() / file_name::kNodeKey; }
 
     std::filesystem::path run() const { return root / "run"; }
     std::filesystem::path init_identity() const { return run() / "init.json"; }

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "common/base/files.hpp"
+#include "common/cluster/file_name.hpp"
 #include "common/tls/handles.hpp"
 #include "common/tls/java_stores.hpp"
 
@@ -185,20 +186,20 @@ bool is_java_store(const std::filesystem::path& file) {
 
 Files files_in(const std::filesystem::path& folder) {
     std::error_code error;
-    const auto size = std::filesystem::file_size(folder / "ca.crt", error);
+    const auto size = std::filesystem::file_size(folder / file_name::kCaCertificate, error);
     const bool lacks_ca = error ? error == std::errc::no_such_file_or_directory : size == 0;
     const auto keystore = find_store(folder, "keystore");
-    if (!keystore.empty() && !std::filesystem::exists(folder / "tls.crt", error)) {
+    if (!keystore.empty() && !std::filesystem::exists(folder / file_name::kTlsCertificate, error)) {
         const auto truststore = find_store(folder, "truststore");
         return {.ca = !truststore.empty() ? truststore
                       : lacks_ca          ? keystore
-                                          : folder / "ca.crt",
+                                          : folder / file_name::kCaCertificate,
                 .certificate = keystore,
                 .key = keystore};
     }
-    return {.ca = folder / (lacks_ca ? "tls.crt" : "ca.crt"),
-            .certificate = folder / "tls.crt",
-            .key = folder / "tls.key"};
+    return {.ca = folder / (lacks_ca ? file_name::kTlsCertificate : file_name::kCaCertificate),
+            .certificate = folder / file_name::kTlsCertificate,
+            .key = folder / file_name::kTlsKey};
 }
 
 Result<ServerPair> read_server_pair(const Files& files, WallTime now) {

@@ -45,8 +45,8 @@ Result<agent_api::Agents> agents_as_temporary_operator(const ClusterFolder& fold
     const std::scoped_lock lock(files_in_use);
     const auto run = folder.coordinator().run();
     const tls::Files files{.ca = folder.coordinator().ca_certificate(),
-                           .certificate = run / "operator.crt",
-                           .key = run / "operator.key"};
+                           .certificate = run / file_name::kOperatorCertificate,
+                           .key = run / file_name::kOperatorKey};
     TRY_VOID(write_file_durably(files.certificate, issued.certificate, kPrivateFile));
     TRY_VOID(write_file_durably(files.key, issued.key, kPrivateFile));
     auto context = tls::client_context(files);

@@ -25,7 +25,7 @@ net::awaitable<void> poll_node(agent_api::Agent& agent, const Clock& clock,
                                const std::string& cluster, std::chrono::milliseconds limit,
                                NodeView& node) {
     const auto asked = clock.steady();
-    const bool served = node.state == "SERVING";
+    const bool served = node.state == node_state::kServing;
     const auto incarnation = node.incarnation;
     note(node,
          co_await agent_api::ask_node(agent,
@@ -36,7 +36,7 @@ net::awaitable<void> poll_node(agent_api::Agent& agent, const Clock& clock,
                                        .address = node.address},
                                       limit),
          asked);
-    if (node.state == "SERVING" && (!served || node.incarnation != incarnation)) {
+    if (node.state == node_state::kServing && (!served || node.incarnation != incarnation)) {
         node.serves_from = clock.steady();
     }
 }

@@ -385,7 +385,7 @@ net::awaitable<Result<std::int32_t>> MetadataReader::controller_as_told_by(
 // have become so since its agent was heard.
 bool MetadataReader::is_of_use(std::int32_t broker, std::span<const NodeView> nodes) const {
     const auto* const node = find_broker(nodes, broker);
-    return node != nullptr && is_running(*node) && node->state != "FROZEN" &&
+    return node != nullptr && is_running(*node) && node->state != node_state::kFrozen &&
            !waits_for_disk(*node) && node->silence.empty() && !shunned_.contains(broker);
 }
 

@@ -13,7 +13,7 @@ using std::chrono::milliseconds;
 // It is empty unless every node serves and every replica is in sync.
 std::optional<std::size_t> healthy_digest(const ClusterView& view) {
     const auto serves = [](const NodeView& node) {
-        return node.state == "SERVING" && node.silence.empty();
+        return node.state == node_state::kServing && node.silence.empty();
     };
     const auto& kafka = view.kafka;
     if (!kafka.failure.empty() || !kafka.reassignments_known ||

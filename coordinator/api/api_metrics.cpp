@@ -19,7 +19,7 @@ void add_nodes(prometheus::Registry& now, const ClusterView& view) {
     Gauges nodes(now, "ballast_cluster_nodes", "Number of nodes by role and last reported state");
     for (const auto& node : view.nodes) {
         nodes.count({{"role", std::string(to_string(node.role))},
-                     {"state", node.heard ? node.state : "UNKNOWN"}});
+                     {"state", node.heard ? node.state : node_state::kUnknown}});
     }
 }
 

@@ -68,7 +68,7 @@ Json::Value node_value(const ClusterView& view, const NodeView& node, SteadyTime
     out["id"] = node.id;
     out["address"] = node.address;
     out["rack"] = text_or_null(node.rack);
-    out["state"] = node.heard ? node.state : "UNKNOWN";
+    out["state"] = node.heard ? node.state : node_state::kUnknown;
     out["ready"] = node.ready;
     out["code"] = node.code;
     out["reason"] = node.reason;

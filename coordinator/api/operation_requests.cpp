@@ -12,6 +12,7 @@
 #include "common/base/json_range.hpp"
 #include "common/base/text.hpp"
 #include "common/base/utf8.hpp"
+#include "common/cluster/limits.hpp"
 #include "common/http/envelope.hpp"
 #include "coordinator/api/rebalance_routes.hpp"
 #include "coordinator/operations/kinds.hpp"
@@ -20,7 +21,6 @@
 namespace ballast::coordinator {
 namespace {
 
-constexpr std::size_t kLongestPath = 4096;
 constexpr int kLeastDeadline = 30;
 constexpr int kMostDeadline = 86'400;
 

@@ -41,7 +41,7 @@ std::map<std::string, std::string> client_files(const ClientFileInputs& inputs) 
         properties["ssl.keystore.certificate.chain"] = certificate;
     }
     if (inputs.listener.tls && !inputs.ca_certificate.empty()) {
-        files["ca.crt"] = inputs.ca_certificate;
+        files[file_name::kCaCertificate] = inputs.ca_certificate;
         properties["ssl.truststore.type"] = "PEM";
         properties["ssl.truststore.certificates"] = inputs.ca_certificate;
     }

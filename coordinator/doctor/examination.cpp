@@ -128,7 +128,7 @@ class Examination {
                       .rack = address.rack};
         if (greeted) {
             node.heard = clock_.steady();
-            node.state = "SERVING";
+            node.state = node_state::kServing;
             node.ready = true;
             node.incarnation = "running";
             reached_.push_back(&broker);
@@ -176,7 +176,7 @@ class Examination {
                 nodes.push_back({.name = broker_name(id),
                                  .id = id,
                                  .heard = clock_.steady(),
-                                 .state = "STOPPED",
+                                 .state = node_state::kStopped,
                                  .reason = kNotListed,
                                  .next_step = kStartBroker});
             }

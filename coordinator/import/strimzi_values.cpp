@@ -8,6 +8,7 @@
 
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
+#include "common/cluster/file_name.hpp"
 #include "common/cluster/ports.hpp"
 #include "coordinator/import/taken_fields.hpp"
 
@@ -220,8 +221,8 @@ class SpecReader {
             }
         }
         if (const auto& pair = take(config, {"brokerCertChainAndKey"}); !pair.entries.empty()) {
-            if (below(pair, {"certificate"}).text != "tls.crt" ||
-                below(pair, {"key"}).text != "tls.key") {
+            if (below(pair, {"certificate"}).text != file_name::kTlsCertificate ||
+                below(pair, {"key"}).text != file_name::kTlsKey) {
                 return "the Secret of its certificate must have the keys tls.crt and tls.key";
             }
             out["certificates"] = "/secrets/" + below(pair, {"secretName"}).text;

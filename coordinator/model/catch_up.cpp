@@ -21,7 +21,7 @@ void note_catch_up(std::vector<NodeView>& nodes, const PartitionTable& table, St
             continue;
         }
         const auto broker = table.find_broker(node.id);
-        const bool runs = node.state == "SERVING" || node.state == "FROZEN";
+        const bool runs = node.state == node_state::kServing || node.state == node_state::kFrozen;
         if (!broker || !is_behind[*broker]) {
             node.sync = runs ? in_sync : catching_up;
             continue;

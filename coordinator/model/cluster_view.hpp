@@ -15,6 +15,7 @@
 #include "common/cluster/desired_state.hpp"
 #include "common/cluster/metadata_from.hpp"
 #include "common/cluster/node_identity.hpp"
+#include "common/cluster/node_state.hpp"
 #include "coordinator/model/application.hpp"
 #include "coordinator/model/partition_table.hpp"
 #include "coordinator/model/strays.hpp"

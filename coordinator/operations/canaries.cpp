@@ -30,8 +30,8 @@ std::vector<const NodeView*> brokers_without_canary(const ClusterView& view) {
         return found;
     }
     for (const auto& node : view.nodes) {
-        if (node.role == Role::kafka && is_fresh(view, node.heard) && node.state == "SERVING" &&
-            !node.clients_wait) {
+        if (node.role == Role::kafka && is_fresh(view, node.heard) &&
+            node.state == node_state::kServing && !node.clients_wait) {
             found.push_back(&node);
         }
     }
@@ -74,7 +74,7 @@ void keep_canaries(Attention& attention, const Situation& now, Step& step) {
     for (const auto& node : now.view.nodes) {
         // One that does not run for long would only tell that its own partition is offline.
         if (node.role == Role::kafka && is_fresh(now.view, node.heard) &&
-            node.intent != "stopped" && node.state != "HELD") {
+            node.intent != "stopped" && node.state != node_state::kHeld) {
             step.orders.push_back({.kind = OrderKind::canary,
                                    .node = node.name,
                                    .command_id = {},

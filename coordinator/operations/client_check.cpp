@@ -319,7 +319,7 @@ bool waits_for_clients(Operation& operation, Attention& attention, const Situati
     for (const auto* const node : restarted) {
         if (const auto* const seen = find_node(now.view, node->name);
             node->began == restarted.front()->began && seen != nullptr &&
-            seen->state == "SERVING") {
+            seen->state == node_state::kServing) {
             changed.push_back(node->name);
         }
     }

@@ -172,8 +172,9 @@ Order limit_of(const Moves& moves, const NodeView& node, std::int64_t rate) {
 
 const NodeView* serving_broker(const ClusterView& view, std::int32_t id) {
     const auto* const node = find_broker(view, id);
-    return node != nullptr && node->state == "SERVING" && is_fresh(view, node->heard) ? node
-                                                                                      : nullptr;
+    return node != nullptr && node->state == node_state::kServing && is_fresh(view, node->heard)
+               ? node
+               : nullptr;
 }
 
 const NodeView* any_serving_broker(const ClusterView& view) {

@@ -123,7 +123,7 @@ class Rollout {
             members.push_back({&node, seen, &attention});
             attention.should_serve = (attention.should_serve || serves(members.back())) &&
                                      !seen->on_hold && seen->intent != "stopped" &&
-                                     seen->state != "DRAINING";
+                                     seen->state != node_state::kDraining;
         }
         std::ranges::sort(members, {}, [&](const Member& one) {
             return std::pair(one.node->name == rollout_.trial_node, one.node);
@@ -132,7 +132,8 @@ class Rollout {
     }
 
     bool serves(const Member& member) const {
-        return is_fresh(now_.view, member.seen->heard) && member.seen->state == "SERVING";
+        return is_fresh(now_.view, member.seen->heard) &&
+               member.seen->state == node_state::kServing;
     }
     SteadyTime::duration waited(const Member& member) const {
         return now_.now - member.attention->moved;
@@ -463,7 +464,7 @@ std::optional<Batch> next_settings(Operation& operation, Attention& attention, c
         return batch;
     }
     const auto* const broker = find_node(now.view, rollout.trial_node);
-    if (broker == nullptr || broker->state != "SERVING" ||
+    if (broker == nullptr || broker->state != node_state::kServing ||
         std::ranges::count(batch.nodes, broker->name) == 0) {
         give_up(operation, now.wall, kNodeFailed,
                 rollout.trial_node +

@@ -30,7 +30,8 @@ constexpr seconds kOrderAgain{1};  // until an order without an answer is sent o
 constexpr seconds kInARow{60};     // between two refusals at most
 constexpr seconds kCancelledWaits{60};
 // A node in one of these does not come back just now.
-constexpr std::array<std::string_view, 3> kInTrouble{"HELD", "BACKOFF", "FROZEN"};
+constexpr std::array<std::string_view, 3> kInTrouble{node_state::kHeld, node_state::kBackoff,
+                                                     node_state::kFrozen};
 
 class Follower {
   public:
@@ -108,9 +109,9 @@ class Follower {
             return node.incarnation.empty() ? start_again(node, attention, *seen)
                                             : order_restart(node, attention, *seen);
         }
-        if (seen->state != "SERVING" || !seen->ready) {
+        if (seen->state != node_state::kServing || !seen->ready) {
             // One probe that failed does not undo what it did until now.
-            if (attention.served && seen->state == "SERVING") {
+            if (attention.served && seen->state == node_state::kServing) {
                 attention.moved = now_.now;
             }
             attention.served.reset();
@@ -118,7 +119,7 @@ class Follower {
             wait("STARTING", node, fmt::format("{} is {}", node.name, words));
             give_up(node, attention, words);
             // Who named this node waits for it, and goes on by what it says.
-            if ((seen->state == "HELD" && operation_.work.kind != OperationKind::roll) ||
+            if ((seen->state == node_state::kHeld && operation_.work.kind != OperationKind::roll) ||
                 is_in_crash_loop(*seen)) {
                 lose(kNodeFailed, fmt::format("{} is {}", node.name, words));
             }
@@ -221,7 +222,7 @@ class Follower {
                                           node.name, cluster->running_restarts.at(node.command_id),
                                           format_duration(operation_.progress_deadline)));
         } else if (const auto* const seen = find_node(now_.view, node.name);
-                   cluster && seen != nullptr && seen->state == "DRAINING") {
+                   cluster && seen != nullptr && seen->state == node_state::kDraining) {
             lose(
                 kNoProgress,
                 fmt::format(
@@ -240,7 +241,7 @@ class Follower {
     }
 
     NodePhase order_restart(OperationNode& node, Attention::Node& attention, const NodeView& seen) {
-        if (seen.state == "DRAINING") {  // by whichever order
+        if (seen.state == node_state::kDraining) {  // by whichever order
             attention.taken = true;
             attention.refusal.clear();
         }

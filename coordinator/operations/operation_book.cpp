@@ -53,7 +53,7 @@ bool yields_to_repair(const Operation& other, const Work& work, const ClusterVie
     bool is_stuck = false;
     for (const auto& node : other.nodes) {
         const auto* const seen = find_node(view, node.name);
-        if (seen != nullptr && is_failing(view, *seen) && seen->state == "HELD" &&
+        if (seen != nullptr && is_failing(view, *seen) && seen->state == node_state::kHeld &&
             std::ranges::count(work.options.nodes, node.name) > 0) {
             is_stuck = true;
         } else if (node.turn == Turn::in_hand) {

@@ -22,7 +22,7 @@ constexpr std::chrono::minutes kLongAgo{10};
 // Leaders move already: the controller has enough to do.
 bool is_any_stopping(const ClusterView& view) {
     return std::ranges::any_of(view.nodes, [](const NodeView& node) {
-        return node.role == Role::kafka && node.state == "DRAINING";
+        return node.role == Role::kafka && node.state == node_state::kDraining;
     });
 }
 
@@ -49,7 +49,7 @@ std::vector<const NodeView*> brokers_due(LeaderWatch& watch, const Situation& no
     std::vector<const NodeView*> due;
     for (const auto& node : now.view.nodes) {
         if (node.role != Role::kafka || !is_fresh(now.view, node.heard) ||
-            node.state != "SERVING" || !node.ready) {
+            node.state != node_state::kServing || !node.ready) {
             continue;
         }
         const auto& spell = spell_of(watch, node, now);

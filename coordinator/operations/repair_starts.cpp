@@ -50,7 +50,7 @@ std::string start_failing_node(Order order, const NodeView& seen, Attention::Nod
     if (!attention.refusal.empty()) {
         return attention.refusal;
     }
-    const bool is_held = seen.state == "HELD" && attention.taken;
+    const bool is_held = seen.state == node_state::kHeld && attention.taken;
     attention.held_since =
         is_held ? std::optional(attention.held_since.value_or(now.now)) : std::nullopt;
     if (attention.held_since && now.now - *attention.held_since >= kHeldAgain) {
@@ -58,7 +58,7 @@ std::string start_failing_node(Order order, const NodeView& seen, Attention::Nod
     }
     // If the platform has replaced the pod instead, its new agent still needs the command.
     const std::chrono::seconds pause{attention.taken ? 5 : 0};
-    if ((!attention.taken || is_held || seen.state == "BACKOFF") &&
+    if ((!attention.taken || is_held || seen.state == node_state::kBackoff) &&
         (!attention.sent || now.now - *attention.sent > pause)) {
         attention.sent = now.now;
         order.incarnation.clear();  // The agent refuses it if a JVM has started meanwhile.
@@ -78,14 +78,15 @@ bool waits_for_restarted_node(Operation& operation, const Situation& now, Step& 
     for (const auto& node : operation.nodes) {
         const auto* const seen = find_node(now.view, node.name);
         if (node.turn != Turn::done || !node.note.empty() || seen == nullptr ||
-            !is_fresh(now.view, seen->heard) || seen->state == "SERVING" ||
+            !is_fresh(now.view, seen->heard) || seen->state == node_state::kServing ||
             seen->intent == "stopped") {
             continue;
         }
         const auto words =
             node.name + " was serving after this operation restarted it, but is now ";
-        if (is_in_crash_loop(*seen) || (seen->state == "HELD" && !seen->on_hold && seen->crashed &&
-                                        operation.work.kind == OperationKind::apply)) {
+        if (is_in_crash_loop(*seen) ||
+            (seen->state == node_state::kHeld && !seen->on_hold && seen->crashed &&
+             operation.work.kind == OperationKind::apply)) {
             give_up(operation, now.wall, kNodeFailed, words + state_in_words(*seen));
         }
         step.waits = {{.code = "RESTARTED_NODE_DOWN",

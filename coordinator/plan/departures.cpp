@@ -67,7 +67,8 @@ void Departures::forget(const ClusterView& view, SteadyTime now) {
         const bool is_back = node != nullptr && node->ready && node->heard > leaver.let_go &&
                              node->incarnation != leaver.incarnation;
         const bool is_removed = node == nullptr && is_known_to_be_empty(view, name);
-        const bool has_lapsed = leaver.is_reserved && node != nullptr && node->state == "SERVING" &&
+        const bool has_lapsed = leaver.is_reserved && node != nullptr &&
+                                node->state == node_state::kServing &&
                                 node->heard > *leaver.let_go + kReservationLapses;
         return is_back || is_removed || has_lapsed || now - *leaver.let_go > kForget;
     });

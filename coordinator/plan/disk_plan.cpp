@@ -88,7 +88,7 @@ RebalancePlan plan_disks(const ClusterView& view, const std::map<std::int32_t, D
                 {.code = "BROKER_DOWN",
                  .message = node->name + " did not report the contents of its log directories",
                  .node = node->name,
-                 .unknown = node->state == "SERVING"});
+                 .unknown = node->state == node_state::kServing});
         } else if (options.empty.empty() ||
                    find_directory(use->second.directories, options.empty) != nullptr) {
             is_found = true;

@@ -23,7 +23,7 @@ Blocker doubt_of(const ClusterView& view, const ZooKeeperView& server, const std
     if (!is_fresh(view, server.heard) || node == nullptr || !is_fresh(view, node->heard)) {
         doubt.code = "NODE_SILENT";
         doubt.message = fmt::format("the state of {} is not known", name);
-    } else if (server.serving && node->state != "SERVING") {
+    } else if (server.serving && node->state != node_state::kServing) {
         doubt.code = "EVIDENCE_DISAGREES";
         doubt.message = fmt::format(
             "the agent reports {} as {}, but the server was serving when it was last polled", name,
@@ -64,7 +64,7 @@ Ensemble read_zookeeper(const ClusterView& view) {
 
 bool is_down(const ClusterView& view, const NodeView* node) {
     return node != nullptr && is_fresh(view, node->heard) &&
-           (node->incarnation.empty() || node->state == "FROZEN");
+           (node->incarnation.empty() || node->state == node_state::kFrozen);
 }
 
 // Brokers that are still with ZooKeeper cannot ask the leader: each controller speaks for itself.

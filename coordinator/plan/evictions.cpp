@@ -48,7 +48,10 @@ int eviction_budget(const ClusterView& view, Role role) {
         // A node that is starting would open the budget as soon as it is ready, before it is in
         // sync.
         const auto& node = *down.front();
-        return (node.state == "HELD" || node.intent == "stopped") && may_evict(view, node) ? 1 : 0;
+        return (node.state == node_state::kHeld || node.intent == "stopped") &&
+                       may_evict(view, node)
+                   ? 1
+                   : 0;
     }
     const auto can_go = [&](const NodeView* node) {
         const bool has_own_rules =

@@ -29,7 +29,7 @@ Blocker doubt_of(const ClusterView& view, std::int32_t id, const NodeView* node,
         doubt.message = node->name + ": " + hung->reason;
         return doubt;
     }
-    const bool serving = node->state == "SERVING";
+    const bool serving = node->state == node_state::kServing;
     if (serving && registered && node->serves_from && view.kafka.taken < node->serves_from) {
         // Who was killed stays in sync by the metadata of before, until it registers again.
         doubt.code = "VIEW_STALE";

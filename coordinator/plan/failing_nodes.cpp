@@ -12,8 +12,8 @@ namespace ballast::coordinator {
 bool is_failing(const ClusterView& view, const NodeView& node) {
     // A node whose journal is damaged may have been stopped on purpose.
     return is_fresh(view, node.heard) && node.code != "JOURNAL_DAMAGED" &&
-           node.intent != "stopped" && !node.on_hold && node.state != "SERVING" &&
-           node.state != "DRAINING" && node.state != "STOPPED";
+           node.intent != "stopped" && !node.on_hold && node.state != node_state::kServing &&
+           node.state != node_state::kDraining && node.state != node_state::kStopped;
 }
 
 bool awaits_start(const ClusterView& view, const NodeView& node) {
@@ -26,7 +26,7 @@ bool is_crashing(const ClusterView& view, const NodeView& node) {
 }
 
 bool is_in_crash_loop(const NodeView& node) {
-    return node.state == "HELD" && node.code == "CRASH_LOOP";
+    return node.state == node_state::kHeld && node.code == "CRASH_LOOP";
 }
 
 bool has_crashing_broker(const ClusterView& view) {

@@ -133,7 +133,7 @@ Stall explain_not_serving(const NodeView& node) {
                     node.reason,
                     node.next_step.empty() ? fmt::format("run `ballast node show {}`", node.name)
                                            : node.next_step),
-        node.state == "HELD"};
+        node.state == node_state::kHeld};
 }
 
 Stall explain_out_of_sync(const ClusterView& view, const NodeView& broker) {

@@ -51,7 +51,7 @@ bool kafka_speaks_for(const ClusterView& view, const NodeView& node) {
 // What stands against it by its agent's last word, however old that is.
 std::vector<Blocker> blockers_by_kafka(const ClusterView& view, NodeView node) {
     node.heard = view.now;
-    node.state = "SERVING";
+    node.state = node_state::kServing;
     return node_blockers(view, node);
 }
 

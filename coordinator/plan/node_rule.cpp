@@ -62,14 +62,16 @@ std::vector<Blocker> node_blockers(const ClusterView& view, const NodeView& node
              .message = fmt::format("{} is on hold: {}", node.name,
                                     node.reason.empty() ? "release it first" : node.reason),
              .node = node.name});
-    } else if (!node.incarnation.empty() && node.state != "SERVING" &&
-               (node.state != "FROZEN" || find_symptom(node, agent_api::kDiskHung) == nullptr)) {
+    } else if (!node.incarnation.empty() && node.state != node_state::kServing &&
+               (node.state != node_state::kFrozen ||
+                find_symptom(node, agent_api::kDiskHung) == nullptr)) {
         blockers.push_back({.code = "NODE_NOT_SERVING",
                             .message = fmt::format("{} is {}; Ballast does not stop a JVM that is "
                                                    "still starting, even if the start is slow",
                                                    node.name, node.state),
                             .node = node.name});
-    } else if (!node.next_start_held.empty() && node.state == "SERVING" && !has_new_configuration) {
+    } else if (!node.next_start_held.empty() && node.state == node_state::kServing &&
+               !has_new_configuration) {
         blockers.push_back(
             {.code = kCannotStartAgain,
              .message = fmt::format("{} is running, but its next start would be blocked: {}",
@@ -108,7 +110,7 @@ std::vector<Blocker> remote_index_blockers(const ClusterView& view, const NodeVi
         // Once the symptom is a warning, Kafka has let the broker live long past its own limit.
         const auto* const loading = find_symptom(other, agent_api::kRemoteIndexLoading);
         if (loading != nullptr && loading->severity == agent_api::kInformation &&
-            other.state == "SERVING" && find_symptom(broker, loading->code) == nullptr) {
+            other.state == node_state::kServing && find_symptom(broker, loading->code) == nullptr) {
             blockers.push_back(
                 {.code = loading->code,
                  .message = fmt::format("{} has not loaded the index of tiered storage yet, and "

@@ -26,15 +26,17 @@ bool takes_part_in_quorum(const ClusterView& view, const NodeView& node) {
 // A node that is not ready can still serve: one probe can fail, a new agent reports a running JVM
 // as starting, and a combined node votes while it recovers its logs.
 Service service_of(const ClusterView& view, const NodeView& node) {
-    if (!is_fresh(view, node.heard) || (node.ready && node.state == "SERVING")) {
+    if (!is_fresh(view, node.heard) || (node.ready && node.state == node_state::kServing)) {
         return Service::full;
     }
-    if (node.incarnation.empty() || node.state == "FROZEN" || node.state == "DRAINING") {
+    if (node.incarnation.empty() || node.state == node_state::kFrozen ||
+        node.state == node_state::kDraining) {
         return Service::none;
     }
     const bool is_broker = node.role == Role::kafka;
-    if (is_broker && node.state != "RECOVERING" &&
-        (has_fresh_metadata(view) ? is_registered(view.kafka, node.id) : node.state == "SERVING")) {
+    if (is_broker && node.state != node_state::kRecovering &&
+        (has_fresh_metadata(view) ? is_registered(view.kafka, node.id)
+                                  : node.state == node_state::kServing)) {
         return Service::full;
     }
     if (!takes_part_in_quorum(view, node)) {
@@ -45,7 +47,7 @@ Service service_of(const ClusterView& view, const NodeView& node) {
 
 void assume_down(ClusterView& view, NodeView& node) {
     node.heard = view.now;
-    node.state = "STOPPED";
+    node.state = node_state::kStopped;
     node.ready = false;
     node.incarnation.clear();
     if (node.role == Role::kafka) {
@@ -64,8 +66,9 @@ bool frees_clients(const ClusterView& view, const NodeView& node) {
 // Replicas and voters need a moment to catch up after their node has become ready.
 bool has_node_just_started(const ClusterView& view) {
     constexpr std::chrono::seconds kCatchesUp{20};
-    return std::ranges::all_of(view.nodes,
-                               [](const NodeView& node) { return node.state == "SERVING"; }) &&
+    return std::ranges::all_of(
+               view.nodes,
+               [](const NodeView& node) { return node.state == node_state::kServing; }) &&
            std::ranges::any_of(view.nodes, [&](const NodeView& node) {
                return view.wall - node.since < kCatchesUp && node.next_start_held.empty();
            });
@@ -100,11 +103,11 @@ StopVerdict judge_requested_stop(const ClusterView& view, const StopRequest& req
         if (is_requested && service != Service::none) {
             serving.push_back(node.name);
             only_votes = only_votes && service == Service::only_votes;
-            node.state = "SERVING";
+            node.state = node_state::kServing;
             if (request.restarts && node.restart_helps) {
                 node.next_start_held.clear();
             }
-        } else if (is_requested || node.state == "DRAINING" ||
+        } else if (is_requested || node.state == node_state::kDraining ||
                    std::ranges::count(leaving, node.name) > 0) {
             assume_down(assumed, node);
         }

@@ -18,7 +18,7 @@ std::vector<Blocker> brokers_down(const ClusterView& view, const EnsembleWords& 
     std::vector<Blocker> blockers;
     for (const auto& node : view.nodes) {
         const bool heard = is_fresh(view, node.heard);
-        if (node.role != Role::kafka || (heard && node.state == "SERVING")) {
+        if (node.role != Role::kafka || (heard && node.state == node_state::kServing)) {
             continue;
         }
         blockers.push_back(

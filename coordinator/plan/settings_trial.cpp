@@ -46,7 +46,7 @@ bool is_protective(std::string_view name) {
 const NodeView* choose_trial_broker(const ClusterView& view) {
     auto brokers = nodes_of(view, Role::kafka);
     std::erase_if(brokers, [&](const NodeView* node) {
-        return !is_fresh(view, node->heard) || node->state != "SERVING";
+        return !is_fresh(view, node->heard) || node->state != node_state::kServing;
     });
     std::set<std::string_view> blocked;
     const auto blockers = restart_blockers(view);
@@ -67,8 +67,9 @@ void plan_trial(DocumentChange& change, const std::vector<SettingVerdict>& verdi
                 const ClusterView& view) {
     std::erase_if(change.nodes, [&](const std::string& name) {
         const auto* const node = find_node(view, name);
-        return node == nullptr || (!is_failing(view, *node) &&
-                                   (node->state != "SERVING" || node->role != Role::kafka));
+        return node == nullptr ||
+               (!is_failing(view, *node) &&
+                (node->state != node_state::kServing || node->role != Role::kafka));
     });
     auto& rollout = change.rollout;
     for (const auto& verdict : verdicts) {

@@ -130,7 +130,8 @@ std::vector<Blocker> ensemble_gaps(const ClusterView& view) {
 bool all_serve(const ClusterView& view, const std::vector<std::string>& names) {
     return std::ranges::all_of(names, [&](const std::string& name) {
         const auto* const node = find_node(view, name);
-        return node != nullptr && is_fresh(view, node->heard) && node->state == "SERVING" &&
+        return node != nullptr && is_fresh(view, node->heard) &&
+               node->state == node_state::kServing &&
                (node->role != Role::kafka || is_registered(view.kafka, node->id));
     });
 }

@@ -81,7 +81,8 @@ bool copies_replicas(const ClusterView& view, const NodeView& node) {
 bool holds_up_requests(const ClusterView& view, const NodeView& node) {
     constexpr std::chrono::minutes kLongestBusySync{1};
     constexpr std::chrono::minutes kLongestSyncWhileCopying{5};
-    if (node.role != Role::kafka || node.state != "SERVING" || node.symptoms->disks.empty()) {
+    if (node.role != Role::kafka || node.state != node_state::kServing ||
+        node.symptoms->disks.empty()) {
         return true;
     }
     const auto& disk =
@@ -94,7 +95,7 @@ bool holds_up_requests(const ClusterView& view, const NodeView& node) {
 // With several disks, the partitions on the others work until the broker is frozen.
 bool blocks_all_partitions(const ClusterView& view, const NodeView& node) {
     return find_symptom(node, agent_api::kDiskHung) != nullptr && holds_up_requests(view, node) &&
-           (node.state == "FROZEN" ||
+           (node.state == node_state::kFrozen ||
             std::ranges::count(node.symptoms->found, agent_api::kDiskHung,
                                &agent_api::Symptom::code) >= std::ssize(node.symptoms->disks));
 }
@@ -103,7 +104,7 @@ bool blocks_all_partitions(const ClusterView& view, const NodeView& node) {
 MayStop judge_removal(const ClusterView& view, const NodeView& node) {
     auto assumed = view;
     auto& self = *std::ranges::find(assumed.nodes, node.name, &NodeView::name);
-    self.state = "SERVING";
+    self.state = node_state::kServing;
     self.symptoms.reset();
     self.next_start_held.clear();
     for (auto& voter : assumed.kafka.quorum.voters) {

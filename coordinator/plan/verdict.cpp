@@ -232,26 +232,27 @@ void add_node(const ClusterView& view, const NodeView& node, bool is_planned,
         add("NODE_ON_HOLD", Severity::info, true, fmt::format("{} is on hold", node.name),
             fmt::format("ballast node release {}", node.name));
     }
-    if (!node.next_start_held.empty() && node.state == "SERVING") {
+    if (!node.next_start_held.empty() && node.state == node_state::kServing) {
         add(kCannotStartAgain, Severity::warning, true,
             fmt::format("{} is running, but its next start would be blocked: {}", node.name,
                         node.next_start_held),
             fmt::format("fix this before the node restarts; run `ballast node show {}` for details",
                         node.name));
     }
-    const bool is_stuck = node.state == "HELD" || node.state == "BACKOFF" || node.state == "FROZEN";
+    const bool is_stuck = node.state == node_state::kHeld || node.state == node_state::kBackoff ||
+                          node.state == node_state::kFrozen;
     if (is_planned && !is_stuck) {
         return;
     }
     if (!node.ready) {
-        const bool held = node.state == "HELD";
+        const bool held = node.state == node_state::kHeld;
         add(held ? "NODE_HELD" : "NODE_NOT_READY", Severity::warning, true,
             fmt::format("{} is {}{}{}", node.name, node.state, node.reason.empty() ? "" : ": ",
                         node.reason),
             node.next_step.empty() ? fmt::format("ballast node show {}", node.name)
                                    : node.next_step);
     }
-    if (node.state == "SERVING" && node.offline_log_dirs > 0 &&
+    if (node.state == node_state::kServing && node.offline_log_dirs > 0 &&
         find_symptom(node, "LOG_DIR_OFFLINE") == nullptr) {
         add("LOG_DIR_OFFLINE", Severity::warning, false,
             fmt::format("{} has taken {} of its log directories offline, and does not serve the "
@@ -271,8 +272,8 @@ void add_node(const ClusterView& view, const NodeView& node, bool is_planned,
                 : fmt::format("if this persists, check its session with {} in `ballast logs {}`",
                               has_controllers(view) ? "the controllers" : "ZooKeeper", node.name));
     }
-    if (node.role == Role::kafka && has_fresh_metadata(view) && node.state != "SERVING" &&
-        registered) {
+    if (node.role == Role::kafka && has_fresh_metadata(view) &&
+        node.state != node_state::kServing && registered) {
         add("EVIDENCE_DISAGREES", Severity::warning, true, describe_disagreement(view, node),
             view.agentless
                 ? "this clears when the broker has stopped, or its restart command has ended"
@@ -384,7 +385,7 @@ void add_ensemble(const ClusterView& view, const Ensemble& ensemble,
     for (const auto& doubt : ensemble.doubts) {
         const auto* const node = find_node(view, doubt.node);
         // Else told of the node: silent, or not ready.
-        if (node != nullptr && is_fresh(view, node->heard) && node->state == "SERVING") {
+        if (node != nullptr && is_fresh(view, node->heard) && node->state == node_state::kServing) {
             add(doubt.code, Severity::warning, doubt.message,
                 view.agentless ? "check the log of " + doubt.node
                                : "run `ballast node show " + doubt.node +

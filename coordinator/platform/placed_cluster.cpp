@@ -5,6 +5,7 @@
 #include "common/base/bytes.hpp"
 #include "common/base/clock.hpp"
 #include "common/base/files.hpp"
+#include "common/cluster/limits.hpp"
 #include "common/cluster/replication_password.hpp"
 #include "common/document/listeners.hpp"
 #include "coordinator/pki/certificates.hpp"
@@ -16,7 +17,6 @@ namespace {
 // Where images of nodes have them; nothing here runs them.
 constexpr const char* kKafkaHome = "/opt/kafka";
 constexpr const char* kJavaHome = "/opt/java";
-constexpr std::size_t kPasswordBytes = 32;
 
 }  // namespace
 

@@ -8,7 +8,7 @@
 namespace ballast::coordinator {
 
 bool takes_cordon_changes(const ClusterView& view, const NodeView& broker) {
-    return is_fresh(view, broker.heard) && broker.state == "SERVING";
+    return is_fresh(view, broker.heard) && broker.state == node_state::kServing;
 }
 
 std::optional<Action> cordons_to_set(const Operation& operation, const Operation& child,

@@ -261,7 +261,7 @@ Decision await_in_sync(const StageInput& input) {
         }
     }
     if (!starting.empty()) {
-        const auto held = std::ranges::find(starting, "HELD", &NodeView::state);
+        const auto held = std::ranges::find(starting, node_state::kHeld, &NodeView::state);
         const auto& node = held == starting.end() ? *starting.front() : **held;
         const auto message = fmt::format("{} is {}{}", node.name, node.state,
                                          node.reason.empty() ? "" : ": " + node.reason);

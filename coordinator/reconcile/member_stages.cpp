@@ -90,7 +90,7 @@ std::string start_failure(const StageInput& input, const std::string& name) {
     if (node->intent == "stopped") {
         return "it was stopped on request";
     }
-    const bool is_held = node->state == "HELD" && node->code != "START_GUARD_BLIND" &&
+    const bool is_held = node->state == node_state::kHeld && node->code != "START_GUARD_BLIND" &&
                          seen.wall - node->since >= kStartFails;
     return is_held ? fmt::format("{}: {}", node->code, node->reason) : "";
 }

@@ -141,7 +141,7 @@ Decision await_new_copy(const StageInput& input, const ReplacedReplica& replica)
         auto decision =
             Decision::wait("CATCHING_UP", node + " is replicating " + input.goal.partition);
         const auto* const seen = find_node(input.seen.view, node);
-        decision.is_patient = seen != nullptr && seen->state == "SERVING";
+        decision.is_patient = seen != nullptr && seen->state == node_state::kServing;
         return decision;
     }
     return Decision::done(fmt::format(

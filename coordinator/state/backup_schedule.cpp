@@ -156,7 +156,7 @@ Result<std::string> essential_state(const ClusterFolder& folder) {
     TRY(auto files, read_state_files(folder, {"pki/", "users/", "hosts/"}));
     std::erase_if(files, [](const auto& file) { return !is_owned_file(file.first); });
     for (const auto* path :
-         {"cluster.yaml", "nodes.json", "coordinator/token", kDeclarationsFile}) {
+         {file_name::kDocument, file_name::kNodes, "coordinator/token", kDeclarationsFile}) {
         files[path] = read_file(folder.root / path, kMostStateBytes).value_or("");
     }
     std::string digests;

@@ -20,27 +20,29 @@ namespace ballast {
 struct ClusterFolder {
     std::filesystem::path root;
 
-    std::filesystem::path document() const { return root / "cluster.yaml"; }
-    std::filesystem::path record() const { return root / "cluster.json"; }
+    std::filesystem::path document() const { return root / file_name::kDocument; }
+    std::filesystem::path record() const { return root / file_name::kRecord; }
     // That Kafka gave it: cluster_id.hpp.
     std::filesystem::path cluster_id() const { return root / "cluster-id"; }
     // Of a cluster on machines of its own, whose nodes nobody here starts.
-    std::filesystem::path hosts() const { return root / "hosts.yaml"; }
+    std::filesystem::path hosts() const { return root / file_name::kHosts; }
     // Only a cluster that was attached has this file.
     std::filesystem::path attachment() const { return root / "attached.json"; }
-    std::filesystem::path lock() const { return root / "up.lock"; }
+    std::filesystem::path lock() const { return root / file_name::kUpLock; }
     // Held while keys, credentials, tokens or members change.
-    std::filesystem::path state_lock() const { return root / "state.lock"; }
+    std::filesystem::path state_lock() const { return root / file_name::kStateLock; }
     std::filesystem::path pki() const { return root / "pki"; }
-    std::filesystem::path ca_certificate() const { return pki() / "ca.crt"; }
-    std::filesystem::path ca_key() const { return pki() / "ca.key"; }
-    std::filesystem::path operator_certificate() const { return pki() / "operator.crt"; }
-    std::filesystem::path operator_key() const { return pki() / "operator.key"; }
+    std::filesystem::path ca_certificate() const { return pki() / file_name::kCaCertificate; }
+    std::filesystem::path ca_key() const { return pki() / file_name::kCaKey; }
+    std::filesystem::path operator_certificate() const {
+        return pki() / file_name::kOperatorCertificate;
+    }
+    std::filesystem::path operator_key() const { return pki() / file_name::kOperatorKey; }
     std::filesystem::path nodes() const { return root / "nodes"; }
     NodeFolder node(std::string_view name) const { return {nodes() / name}; }
     NodeFolder coordinator() const { return {root / "coordinator"}; }
     std::filesystem::path coordinator_identity() const {
-        return coordinator().root / "coordinator.json";
+        return coordinator().root / file_name::kCoordinator;
     }
     // Since when all is stopped by `down`: clean_stop.hpp.
     std::filesystem::path clean_stop() const { return coordinator().root / "stopped.json"; }

@@ -134,7 +134,7 @@ Result<std::vector<IndexEntry>> ClusterIndex::list() const {
 
 Result<void> ClusterIndex::add(const IndexEntry& entry) {
     TRY_VOID(make_folders(data_, 0700));
-    TRY(const auto lock, FileLock::wait(data_ / "index.lock"));
+    TRY(const auto lock, FileLock::wait(data_ / file_name::kIndexLock));
     TRY(const auto present, list());
     for (const auto& other : present) {
         if (other.name == entry.name && other.dir != canonical_folder(entry.dir)) {
@@ -158,7 +158,7 @@ Result<void> ClusterIndex::add(const IndexEntry& entry) {
 
 Result<void> ClusterIndex::remove(const std::filesystem::path& dir) {
     TRY_VOID(make_folders(data_, 0700));
-    TRY(const auto lock, FileLock::wait(data_ / "index.lock"));
+    TRY(const auto lock, FileLock::wait(data_ / file_name::kIndexLock));
     TRY(auto entries, load());
     const auto removed = std::erase_if(entries, [&](const IndexEntry& entry) {
         return canonical_folder(entry.dir) == canonical_folder(dir) || !holds_cluster(entry);

@@ -7,7 +7,7 @@ namespace ballast {
 ClusterSite site_of(const ClusterFolder& folder) {
     std::error_code error;
     ClusterSite site{.is_workstation = std::filesystem::exists(folder.hosts(), error),
-                     .is_host = std::filesystem::exists(folder.root / "machine.json", error)};
+                     .is_host = std::filesystem::exists(folder.root / file_name::kMachine, error)};
     if (is_attached(folder)) {
         site.deployment = Deployment::attached;
     } else if (site.is_workstation || site.is_host) {

@@ -16,7 +16,7 @@ constexpr const char* kTemporary = ".replication.password.tmp";
 constexpr const char* kReadAgain = "# made anew when the broker starts\n";
 
 std::filesystem::path server_properties(const NodeFolder& node) {
-    return node.config() / "server.properties";
+    return node.config() / file_name::kServerProperties;
 }
 
 // A broker that has started keeps to what it then had.

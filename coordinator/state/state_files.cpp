@@ -16,24 +16,24 @@ constexpr std::size_t kDeepestStatePath = 8;
 constexpr std::size_t kLongestStateName = 250;  // leaves room for the name of the temporary file
 
 // Each pattern also excludes everything below it.
-constexpr std::array kNotState{// Kafka data, and what earlier commands set aside.
-                               "nodes/*/volume", "removed", kReplacedState, "uninstalled",
-                               // One person's API token, and one host's key.
-                               "cli-token", "host-service",
-                               // Logs.
-                               "nodes/*/log", "coordinator/log",
-                               // Run-time files, which the next start writes again.
-                               "archives/*.jsa", "up.lock", "state.lock", "users/.lock",
-                               "coordinator/run", "coordinator/stopped.json", "nodes/*/run",
-                               "nodes/*/config", "nodes/*/environment.json", "nodes/*/rack.json",
-                               "nodes/*/installed-java", "nodes/*/pki/replication.password",
-                               "coordinator/declarations.*",
-                               // It describes the programs of this host.
-                               "coordinator/newest-version",
-                               // Dashboard sessions, which must stay ended once they have ended.
-                               "coordinator/sessions.json",
-                               // The journal, which is exported instead.
-                               "coordinator/operations.db*", "coordinator/operations.json"};
+constexpr std::array kNotState{
+    // Kafka data, and what earlier commands set aside.
+    "nodes/*/volume", "removed", kReplacedState, "uninstalled",
+    // One person's API token, and one host's key.
+    "cli-token", "host-service",
+    // Logs.
+    "nodes/*/log", "coordinator/log",
+    // Run-time files, which the next start writes again.
+    "archives/*.jsa", file_name::kUpLock, file_name::kStateLock, "users/.lock", "coordinator/run",
+    "coordinator/stopped.json", "nodes/*/run", "nodes/*/config", "nodes/*/environment.json",
+    "nodes/*/rack.json", "nodes/*/installed-java", "nodes/*/pki/replication.password",
+    "coordinator/declarations.*",
+    // It describes the programs of this host.
+    "coordinator/newest-version",
+    // Dashboard sessions, which must stay ended once they have ended.
+    "coordinator/sessions.json",
+    // The journal, which is exported instead.
+    "coordinator/operations.db*", "coordinator/operations.json"};
 
 bool is_plain_state_name(std::string_view name) {
     const auto is_control = [](unsigned char c) { return c < ' ' || c == 0x7F; };
@@ -80,7 +80,7 @@ class StateReader {
     static bool is_foreign(const std::filesystem::path& directory) {
         std::error_code error;
         return directory.filename() == "lost+found" ||
-               std::filesystem::exists(directory / "meta.properties", error);
+               std::filesystem::exists(directory / file_name::kMetaProperties, error);
     }
 
     Result<void> add(const std::string& path) {

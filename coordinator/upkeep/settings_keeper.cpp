@@ -41,7 +41,7 @@ net::awaitable<void> pause_one_tick() {
 }
 
 bool serves_now(const ClusterView& view, const NodeView& node) {
-    return is_fresh(view, node.heard) && node.state == "SERVING";
+    return is_fresh(view, node.heard) && node.state == node_state::kServing;
 }
 
 }  // namespace

@@ -18,7 +18,7 @@ std::string objection_to_stop(const ClusterView& view, const NodeView& slow,
         if (other == &slow) {
             continue;
         }
-        if (!is_fresh(view, other->heard) || other->state != "SERVING" ||
+        if (!is_fresh(view, other->heard) || other->state != node_state::kServing ||
             !is_registered(view.kafka, other->id)) {
             return other->name + " is not serving";
         }
@@ -44,7 +44,7 @@ SlowBrokerStep decide_slow_brokers(SlowBrokerWatch& watch, const ClusterView& vi
             continue;
         }
         const bool kills = node->intent == "stopped";
-        const bool runs = node->state == "SERVING" || node->state == "FROZEN";
+        const bool runs = node->state == node_state::kServing || node->state == node_state::kFrozen;
         const auto slowness = describe_slowness(view, *node);
         if (kills ? !times.kill_after || !has_sick_disk(*node) : !runs || slowness.empty()) {
             continue;

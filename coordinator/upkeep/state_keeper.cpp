@@ -73,7 +73,7 @@ class StateKeeper {
     Result<void> read_own_state() {
         const auto& folder = parts_.folder;
         TRY(auto text, read_file(folder.document()));
-        auto members = read_file(folder.root / "nodes.json").value_or("");
+        auto members = read_file(folder.root / file_name::kNodes).value_or("");
         if (text == stored_text_ && members == state_.members) {
             return {};
         }
@@ -86,7 +86,7 @@ class StateKeeper {
         TRY(auto current, read_cluster_document(folder));
         state_ = {.generation = revisions.back().number,
                   .configuration = document::to_yaml(current),
-                  .members = read_file(folder.root / "nodes.json").value_or("")};
+                  .members = read_file(folder.root / file_name::kNodes).value_or("")};
         own_ = own_history(std::move(current), revisions);
         stored_text_ = std::move(text);
         has_checked_operations_ = false;

@@ -137,7 +137,7 @@ std::vector<Notice> LastingFailures::update(const std::vector<ReadFailure>& fail
     const auto before = std::exchange(streaks_, {});
     for (const auto& failure : failures) {
         const auto* const node = find_broker(view, failure.broker);
-        if (is_no_fault(failure) || node == nullptr || node->state != "SERVING" ||
+        if (is_no_fault(failure) || node == nullptr || node->state != node_state::kServing ||
             is_reported_by_agent(failure, *node)) {
             continue;
         }

@@ -6,6 +6,7 @@
 #include <boost/asio/use_awaitable.hpp>
 #include <cstdlib>
 #include <set>
+#include "common/cluster/limits.hpp"
 #include "coordinator/admin/admin_cluster.hpp"
 #include "coordinator/admin/groups/group_reader.hpp"
 #include "coordinator/agents/topic_traffic.hpp"
@@ -72,9 +73,8 @@ struct AgentReports {
 
 LagReading read_lag(GroupReader& reader, LagTracker& tracker, LossWatch& losses,
                     const AgentReports& reports, const Clock& clock) {
-    constexpr std::size_t kMostGroups = 10'000;
     reader.list_whole_topics();
-    const auto groups = reader.list({}, {}, kMostGroups);
+    const auto groups = reader.list({}, {}, kMostListedGroups);
     LagReading reading;
     if (!groups) {
         reading.warnings = {"cannot read the consumer groups: " + groups.error().message};
@@ -127,7 +127,8 @@ net::awaitable<std::optional<double>> read_cluster_rate(const GateParts& parts, 
     std::vector<std::string> brokers;
     const auto view = parts.view();
     for (const auto& node : view->nodes) {
-        if (node.role == Role::kafka && node.state == "SERVING" && is_fresh(*view, node.heard)) {
+        if (node.role == Role::kafka && node.state == node_state::kServing &&
+            is_fresh(*view, node.heard)) {
             brokers.push_back(node.name);
         }
     }

@@ -37,8 +37,8 @@ INCLUDES = [
      "decisions see no Asio"),
 ]
 
-# These read messages of Kafka or the JVM, apart from the first two: errors.cpp only extracts a hint.
-READS_MESSAGES = ["common/agent_api/old_versions", "coordinator/cli/output/errors", "common/agent_api/client_errors",
+# These read messages of Kafka or the JVM, apart from errors.cpp, which only extracts a hint.
+READS_MESSAGES = ["coordinator/cli/output/errors", "common/agent_api/client_errors",
                   "coordinator/admin/(cluster_kafka|support/thread_dump|topics/refusals)",
                   "coordinator/agents/setting_rules", "coordinator/cli/security/acl_uses",
                   "coordinator/plan/requested_stop"]  # It finds the command that a user would paste from an advice.
@@ -59,7 +59,11 @@ CALLS = [
      r"^common/kafka/topic_admin\.cpp$", "only tests may change Kafka through librdkafka"),
     (r"(coordinator|common/agent_api)/",
      r'(message|reason|problem|next_step)("\]\.asString\(\))?\.(starts_with|ends_with|contains|r?find)\(',
-     r"^(" + "|".join(READS_MESSAGES) + r")\.cpp$", "decide by a code or a member, not by wording: see old_versions.hpp"),
+     r"^(" + "|".join(READS_MESSAGES) + r")\.cpp$", "decide by a code or a member, not by wording"),
+    (r"(common|agent|coordinator)/.*pp$", r'"(SERVING|HELD|BACKOFF|DRAINING|RECOVERING|PREPARING)"',
+     r"^common/cluster/node_state\.hpp$", "use the constant in node_state.hpp"),
+    (r"(common|agent|coordinator)/.*pp$", r'"((machine|nodes|cluster)\.json|(ca|node)\.(crt|key))"',
+     r"^(common/cluster/file_name\.hpp|agent/commands/args\.cpp)$", "use the constant in file_name.hpp"),
     *((r"(common|agent|coordinator)/", rf"\bOwnPurpose(::{purpose}\b|;)", rf"^(common/kafka/own_changes|{files})\.cpp$",
        "this narrow approval belongs to other files")
       for purpose, files in [
@@ -168,6 +172,8 @@ PLANTED = [
     ("agent/a.cpp", "admin.create_topic(topic);"),
     ("coordinator/plan/a.cpp", 'if (blocker.message.starts_with("kafka.replicas: ")) {'),
     ("coordinator/cli/a.cpp", 'if (node["reason"].asString().contains("maintenance")) {'),
+    ("coordinator/plan/a.cpp", 'if (node.state == "SERVING") {'),
+    ("coordinator/host/a.cpp", 'read_file(home / "machine.json");'),
     ("agent/a.cpp", "// TODO later"),
     ("tests/a.sh", "# FIXME"),
     ("agent/a.cpp", "\n" * (MOST_LINES + 1)),

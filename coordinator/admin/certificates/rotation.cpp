@@ -35,8 +35,8 @@ Result<std::vector<std::string>> nodes_without_new_authority(const AdminCluster&
     if (files.path().empty()) {
         return std::unexpected(system_error("cannot create a temporary directory", errno));
     }
-    const auto certificate = files.path() / "operator.crt";
-    const auto key = files.path() / "operator.key";
+    const auto certificate = files.path() / file_name::kOperatorCertificate;
+    const auto key = files.path() / file_name::kOperatorKey;
     TRY_VOID(write_file_durably(key, trial.key, kPrivateFile));
     TRY_VOID(write_file_durably(certificate, trial.certificate, kPrivateFile));
     TRY(const auto context,
@@ -69,7 +69,8 @@ Result<void> check_new_authority_is_trusted(const AdminCluster& cluster) {
 // An agent that has adopted its JVM does not know when it started, which counts as too early.
 bool started_since(const agent_api::NodeReport& report, WallTime since) {
     return std::ranges::any_of(report.transitions, [&](const agent_api::StateChange& change) {
-        return change.from == "PREPARING" && change.to == "STARTING" && change.at >= since;
+        return change.from == node_state::kPreparing && change.to == node_state::kStarting &&
+               change.at >= since;
     });
 }
 

@@ -129,12 +129,12 @@ std::vector<KeptCertificate> kept_certificates(const ClusterFolder& folder,
             // Only the agent's copy of these is PEM.
             const bool is_fetched = document::vault_place(security.certificates, {}).has_value() ||
                                     tls::is_java_store(tls::files_in(given).certificate);
-            kept.push_back(
-                {.whose = node.name + ", for clients",
-                 .file = is_fetched ? node.secrets_dir / tls::kClientsPair : given / "tls.crt",
-                 .authority = is_fetched ? node.secrets_dir / tls::kClientsAuthority
-                                         : tls::files_in(given).ca,
-                 .ports = std::move(listeners)});
+            kept.push_back({.whose = node.name + ", for clients",
+                            .file = is_fetched ? node.secrets_dir / tls::kClientsPair
+                                               : given / file_name::kTlsCertificate,
+                            .authority = is_fetched ? node.secrets_dir / tls::kClientsAuthority
+                                                    : tls::files_in(given).ca,
+                            .ports = std::move(listeners)});
         }
         for (const auto& listener : document.kafka.listeners) {
             if (node.role == Role::kafka && !listener.certificates.empty()) {

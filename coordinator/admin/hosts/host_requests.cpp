@@ -177,7 +177,7 @@ std::vector<std::string> names_to_certify(const document::Document& document,
 std::string assignment_version(const ClusterFolder& folder, const JoinedHost& host) {
     auto facts = host.subject + to_json(to_json_value(host.requests));
     for (const auto& file :
-         {folder.document(), folder.root / "nodes.json", folder.root / kMembersChanged,
+         {folder.document(), folder.root / file_name::kNodes, folder.root / kMembersChanged,
           folder.ca_certificate(), folder.ca_key(), folder.pki() / kReplicationPassword}) {
         struct stat status{};
         if (::stat(file.c_str(), &status) == 0) {

@@ -47,18 +47,18 @@ void add_state(const SupportSources& in, Bundle& bundle, bool& answers) {
             .front();
     answers = report.has_value();
     if (report) {
-        bundle.add("node.json", TextKind::json, *report);
+        bundle.add(file_name::kNode, TextKind::json, *report);
     } else {
-        bundle.missing("node.json", "the agent is unreachable: " + report.error().message);
+        bundle.missing(file_name::kNode, "the agent is unreachable: " + report.error().message);
     }
 }
 
 void add_logs(const SupportSources& in, bool agent_answers, Bundle& bundle) {
     const auto folder = in.folder.log();
     const std::string role(to_string(in.node.role));
-    for (const std::string& name : {std::string("events.log"), role + ".log"}) {
+    for (const std::string& name : {std::string(file_name::kEvents), role + ".log"}) {
         const auto files = rotated_files(folder, name);
-        auto* const source = name == "events.log" ? in.events : &in.log;
+        auto* const source = name == file_name::kEvents ? in.events : &in.log;
         if (files.empty() && agent_answers && source != nullptr) {
             add_remote_log(*source, in.node, "log/" + name, in.entries, bundle);
         } else if (files.empty()) {
@@ -95,7 +95,7 @@ void add_configuration(const SupportSources& in, Bundle& bundle) {
     bundle.add_file("state/accepted.yaml", TextKind::yaml, in.folder.accepted());
     bundle.add_file("state/journal.json", TextKind::json, in.folder.journal());
     bundle.add_file("identity.json", TextKind::json, in.folder.identity());
-    bundle.add_file("environment.json", TextKind::json, in.folder.variables());
+    bundle.add_file(file_name::kEnvironment, TextKind::json, in.folder.variables());
     bundle.add_file("run/init.json", TextKind::json, in.folder.init_identity());
 }
 

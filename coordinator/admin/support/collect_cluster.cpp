@@ -21,7 +21,7 @@ bool add_coordinator_answers(const AskCoordinator& ask, Bundle& bundle) {
     std::optional<Error> unreachable;
     for (const std::string name : {"health", "cluster", "operations", "revisions", "document"}) {
         const bool is_configuration = name == "document";
-        const auto file = is_configuration ? std::string("cluster.yaml") : name + ".json";
+        const auto file = is_configuration ? std::string(file_name::kDocument) : name + ".json";
         const Result<Json::Value> answer =
             unreachable ? std::unexpected(*unreachable) : ask("/v1/" + name);
         if (!answer) {
@@ -51,11 +51,11 @@ void add_coordinator_files(const NodeFolder& coordinator, LogSource* events, Bun
             bundle.add_file(directory + found.filename().string(), TextKind::log, found);
         }
     };
-    if (events != nullptr && rotated_files(coordinator.log(), "events.log").empty()) {
+    if (events != nullptr && rotated_files(coordinator.log(), file_name::kEvents).empty()) {
         add_remote_log(*events, {.name = kCoordinatorEvents}, "log/events.log", kBundleEntries,
                        bundle);
     } else {
-        add(coordinator.log() / "events.log", "log/");
+        add(coordinator.log() / file_name::kEvents, "log/");
     }
     add(coordinator.agent_log(), "run/");
 }

@@ -111,7 +111,7 @@ Result<void> EventFileSource::read(const NodeIdentity& node, const LogQuery& que
     const auto place =
         node.name == kCoordinatorEvents ? folder_.coordinator() : folder_.node(node.name);
     const auto folder = place.log();
-    for (const auto& file : rotated_files(folder, "events.log")) {
+    for (const auto& file : rotated_files(folder, file_name::kEvents)) {
         TRY(const bool more,
             read_lines(file, [&](std::string_view text) { return filter(text); }, stop));
         if (!more) {

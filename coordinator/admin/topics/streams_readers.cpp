@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/base/text.hpp"
+#include "common/cluster/limits.hpp"
 #include "common/kafka/broker_questions.hpp"
 #include "coordinator/admin/groups/group_reader.hpp"
 
@@ -26,11 +27,10 @@ std::vector<std::string> stateful_readers(const std::string& topic,
 }
 
 std::string find_stateful_readers(const AdminCluster& cluster, const std::string& topic) {
-    constexpr std::size_t kMostGroups = 10'000;
     constexpr std::size_t kShownGroups = 5;
     GroupReader reader(broker_agents(cluster), std::chrono::seconds{5});
     reader.skip_log_offsets();
-    auto groups = reader.list({}, {}, kMostGroups).value_or(std::vector<Group>());
+    auto groups = reader.list({}, {}, kMostListedGroups).value_or(std::vector<Group>());
     std::erase_if(groups, [&](const Group& group) {
         return std::ranges::count(group.partitions, topic, &GroupPartition::topic) == 0;
     });

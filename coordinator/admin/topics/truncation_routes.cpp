@@ -4,6 +4,7 @@
 #include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
+#include "common/cluster/limits.hpp"
 #include "common/kafka/broker_questions.hpp"
 #include "common/kafka/delete_records.hpp"
 #include "coordinator/admin/groups/group_reader.hpp"
@@ -169,10 +170,9 @@ std::int64_t unread_records(const Group& group, const guard::Truncation& change,
 
 void add_affected_groups(const AdminCluster& cluster, const guard::Truncation& change,
                          const PartitionLogs& logs, Json::Value& out) {
-    constexpr std::size_t kMostGroups = 10'000;
     GroupReader reader(broker_agents(cluster), std::chrono::seconds{5});
     reader.skip_log_offsets();
-    auto groups = reader.list({}, {}, kMostGroups);
+    auto groups = reader.list({}, {}, kMostListedGroups);
     auto gaps = groups ? reader.gaps() : std::vector{groups.error().message};
     if (reader.next()) {
         gaps.emplace_back("only the first 10,000 groups were checked");

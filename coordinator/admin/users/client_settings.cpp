@@ -146,7 +146,7 @@ std::filesystem::path authority_of(const AdminCluster& cluster, const document::
     // Without ca.crt, clients rely on their default CAs. The files may also be on another machine.
     std::error_code ignored;
     const bool is_public = files.ca == files.certificate && exists(files.certificate, ignored);
-    return is_public ? std::filesystem::path() : folder / "ca.crt";
+    return is_public ? std::filesystem::path() : folder / file_name::kCaCertificate;
 }
 
 Result<std::string> bootstrap_servers_of(const AdminCluster& cluster,

@@ -186,7 +186,7 @@ Result<AdminAnswer> import_secrets(const AdminCluster& cluster, const AdminReque
     bool adds_key = false;
     if (body.has("ca_key")) {
         TRY(const auto verdict, judge_imported_key(cluster.folder, key, cas));
-        adds_key = is_added("ca_key", "pki/ca.key", verdict);
+        adds_key = is_added("ca_key", file_name::kCaKeyPath, verdict);
     }
     const bool adds_password = body.has("replication_password") &&
                                is_added("replication_password", "pki/replication.password",

@@ -82,10 +82,11 @@ Result<void> write_backup(const Reader& read, const std::string& bytes, Terminal
 void report_backup(const std::string& file, const Backup& backup, bool encrypted,
                    Terminal& terminal) {
     if (!encrypted) {
-        print_warning(terminal,
-                      fmt::format("the backup is not encrypted and contains {}passwords and API "
-                                  "tokens: restrict access to it, or use --passphrase-file",
-                                  backup.files.contains("pki/ca.key") ? "the CA key, " : "keys, "));
+        print_warning(
+            terminal,
+            fmt::format("the backup is not encrypted and contains {}passwords and API "
+                        "tokens: restrict access to it, or use --passphrase-file",
+                        backup.files.contains(file_name::kCaKeyPath) ? "the CA key, " : "keys, "));
     }
     if (file == "-") {
         return;
@@ -95,7 +96,7 @@ void report_backup(const std::string& file, const Backup& backup, bool encrypted
     result["created"] = backup.created;
     result["file"] = file;
     result["encrypted"] = encrypted;
-    result["ca_key"] = backup.files.contains("pki/ca.key");
+    result["ca_key"] = backup.files.contains(file_name::kCaKeyPath);
     result["journal"] = !backup.journal.empty();
     terminal.write(fmt::format("saved {} files{} of cluster {} to {}\n", backup.files.size(),
                                backup.journal.empty() ? "" : " and the operation journal",

@@ -111,7 +111,7 @@ void print_restored(const Backup& backup, const RestoreOutcome& outcome, Termina
         terminal.write(fmt::format("the replaced files are in {}\n", outcome.replaced.string()));
     }
     terminal.write(fmt::format("next: ballast {} --name {}\n",
-                               backup.files.contains("hosts.yaml") ? "status" : "up",
+                               backup.files.contains(file_name::kHosts) ? "status" : "up",
                                backup.cluster));
 }
 

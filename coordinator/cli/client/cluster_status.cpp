@@ -16,7 +16,7 @@ NodeStatus unknown(const NodeIdentity& node, std::string code, std::string reaso
     row.name = node.name;
     row.role = node.role;
     row.id = node.id;
-    row.state = "UNKNOWN";
+    row.state = node_state::kUnknown;
     row.code = std::move(code);
     row.reason = std::move(reason);
     row.address = node.address;
@@ -69,7 +69,7 @@ NodeStatus node_status(const NodeIdentity& node, const Result<agent_api::NodeRep
     if (!report && !init.lives && !init.stopped.empty()) {
         auto row =
             unknown(node, "NODE_DOWN", "stopped by `ballast down`; run `ballast up` to start it");
-        row.state = "STOPPED";
+        row.state = node_state::kStopped;
         row.since = init.stopped;
         return row;
     }

@@ -35,7 +35,7 @@ struct NodeStatus {
 
     bool operator==(const NodeStatus&) const = default;
     // By the word of its agent.
-    bool known() const { return state != "UNKNOWN" && code != "NODE_DOWN"; }
+    bool known() const { return state != node_state::kUnknown && code != "NODE_DOWN"; }
 };
 
 struct ClusterStatus {

@@ -142,7 +142,8 @@ Result<void> export_context(const std::string& file, const ClusterChoice& choice
         return fail(ErrorKind::refused, file + " already exists; choose another name");
     }
     TRY(auto files, read_state_files(cluster.folder));
-    TRY(files["nodes.json"], read_file(cluster.folder.node(cluster.nodes.front().name).nodes()));
+    TRY(files[file_name::kNodes],
+        read_file(cluster.folder.node(cluster.nodes.front().name).nodes()));
     return write_machine_archive(file, cluster.nodes.front().cluster,
                                  operator_files_in(std::move(files)));
 }

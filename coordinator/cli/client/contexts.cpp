@@ -96,7 +96,7 @@ Result<void> Contexts::store(std::vector<Context> contexts) const {
 
 Result<void> Contexts::add(const Context& context) const {
     TRY_VOID(make_folders(data_, 0700));
-    TRY(const auto lock, FileLock::wait(data_ / "index.lock"));
+    TRY(const auto lock, FileLock::wait(data_ / file_name::kIndexLock));
     TRY(auto contexts, list());
     TRY(const auto clusters, ClusterIndex(data_).list());
     const auto local = std::ranges::find(clusters, context.name, &IndexEntry::name);
@@ -124,7 +124,7 @@ Result<void> Contexts::add(const Context& context) const {
 
 Result<void> Contexts::remove(const std::string& name) const {
     TRY_VOID(make_folders(data_, 0700));
-    TRY(const auto lock, FileLock::wait(data_ / "index.lock"));
+    TRY(const auto lock, FileLock::wait(data_ / file_name::kIndexLock));
     TRY(auto contexts, list());
     if (std::erase_if(contexts, [&](const Context& context) { return context.name == name; }) ==
         0) {

@@ -13,6 +13,7 @@
 #include "coordinator/admin/temporary_folder.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/host/client/document_file.hpp"
+#include "coordinator/platform/local/addresses.hpp"
 #include "coordinator/platform/local/kafka_home.hpp"
 #include "coordinator/platform/local/node_layout.hpp"
 #include "coordinator/platform/local/processes.hpp"
@@ -24,7 +25,6 @@
 namespace ballast::cli {
 namespace {
 
-constexpr int kFirstBlock = 10;
 constexpr const char* kRendered = "rendered";
 
 // The cluster that the document is for, as it is or as `up` would make it.

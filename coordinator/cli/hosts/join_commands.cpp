@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 #include <json/value.h>
 #include "common/base/plural.hpp"
+#include "common/cluster/limits.hpp"
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/errors.hpp"
@@ -101,7 +102,6 @@ void report_joined(const JoinOutcome& joined, Terminal& terminal) {
 }
 
 int run_join(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    constexpr std::size_t kLargestTokenFile = 4096;
     const auto file = read.text("token-file");
     const auto token = !file          ? Result<std::string>(read.text("token").value_or(""))
                        : *file == "-" ? read_file("/dev/stdin", kLargestTokenFile)

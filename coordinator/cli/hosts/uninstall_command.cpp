@@ -21,11 +21,22 @@ namespace {
 constexpr std::array kCoordinatorEntries{
     "coordinator", "pki", "users", "hosts", kReplacedState, kDeclarationsFile, kExpectedHosts};
 // machine.json is last, so that an interrupted command finds the installation again.
-constexpr std::array kHostEntries{
-    kHostServiceFolder, "nodes",         "keys",         "removed",
-    "archives",         "ca.crt",        "cluster.yaml", "nodes.json",
-    "state.lock",       "up.lock",       kBundleFile,    kInstalledHomes,
-    kInstalledDocument, kMembersChanged, kPlacementFile, "machine.json"};
+constexpr std::array kHostEntries{kHostServiceFolder,
+                                  "nodes",
+                                  "keys",
+                                  "removed",
+                                  "archives",
+                                  file_name::kCaCertificate,
+                                  file_name::kDocument,
+                                  file_name::kNodes,
+                                  file_name::kStateLock,
+                                  file_name::kUpLock,
+                                  kBundleFile,
+                                  kInstalledHomes,
+                                  kInstalledDocument,
+                                  kMembersChanged,
+                                  kPlacementFile,
+                                  file_name::kMachine};
 
 Result<void> remove_entries(const std::filesystem::path& home, std::span<const char* const> names,
                             const std::filesystem::path& kept_in) {

@@ -24,7 +24,7 @@ Colour colour_of(const LogLine& line) {
     if (line.level == "WARN") {
         return Colour::yellow;
     }
-    return line.kind == "transition" ? state_colour(line.state, line.state == "SERVING")
+    return line.kind == "transition" ? state_colour(line.state, line.state == node_state::kServing)
                                      : Colour::dim;
 }
 

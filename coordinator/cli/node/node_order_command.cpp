@@ -65,8 +65,9 @@ std::optional<int> restart_by_coordinator(const OrderRequest& request,
         body["nodes"].append(node.name);
     }
     const auto line = [&](const std::string& name, SteadyTime::duration took) {
-        record_node(terminal, {.name = name, .state = "SERVING", .message = "restarted"});
-        return progress_line(terminal, name, Colour::green, "SERVING",
+        record_node(terminal,
+                    {.name = name, .state = node_state::kServing, .message = "restarted"});
+        return progress_line(terminal, name, Colour::green, node_state::kServing,
                              "restarted, " + seconds_text(took));
     };
     return have_done(

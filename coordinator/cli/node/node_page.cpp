@@ -223,7 +223,7 @@ std::string history(const NodeReport& report, const Terminal& terminal) {
     for (const auto& change : report.transitions) {
         table.add({{to_rfc3339(change.at, true)},
                    {or_dash(change.from)},
-                   {or_dash(change.to), state_colour(change.to, change.to == "SERVING")},
+                   {or_dash(change.to), state_colour(change.to, change.to == node_state::kServing)},
                    {or_dash(change.code)},
                    {change.reason}});
     }

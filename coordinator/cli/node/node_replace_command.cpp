@@ -95,14 +95,15 @@ bool is_stopped_on_a_host(const NodeReplacement& replacement, const Json::Value&
 // Adds the broker's state to the result.
 void record_replaced_broker(const NodeReplacement& replacement, bool is_done) {
     auto& terminal = replacement.terminal;
-    NodeResult result{.name = replacement.request.node, .state = "SERVING", .message = "running"};
+    NodeResult result{
+        .name = replacement.request.node, .state = node_state::kServing, .message = "running"};
     if (is_done) {
         terminal.write(
             progress_line(terminal, result.name, Colour::green, result.state, result.message) +
             "\n");
     } else {
         const auto report = ask_replaced_broker(replacement);
-        result.state = report ? report->state : "UNKNOWN";
+        result.state = report ? report->state : node_state::kUnknown;
         result.ok = report && report->ready;
         result.accepted = report && report->run_wanted();
         result.message = terminal.failure().message;

@@ -26,7 +26,8 @@ OrderVerdict judge_start(const NodeReport& report, bool other_jvm, std::string d
     if (report.ready && other_jvm) {
         return {Step::done, std::move(done)};
     }
-    return report.state == "HELD" ? OrderVerdict{Step::failed, held_text(report)} : OrderVerdict{};
+    return report.state == node_state::kHeld ? OrderVerdict{Step::failed, held_text(report)}
+                                             : OrderVerdict{};
 }
 
 }  // namespace
@@ -35,7 +36,8 @@ std::optional<std::string> already_there(Verb verb, const NodeReport& report) {
     switch (verb) {
         case stop:
             // The end of a maintenance would start the node, unless it is stopped again.
-            if (report.state == "STOPPED" && !report.run_wanted() && stop_purpose(report).empty()) {
+            if (report.state == node_state::kStopped && !report.run_wanted() &&
+                stop_purpose(report).empty()) {
                 return "already stopped";
             }
             return std::nullopt;
@@ -66,7 +68,7 @@ OrderVerdict judge_order(Verb verb, const std::string& before, const NodeReport&
     }
     switch (verb) {
         case stop:
-            return report.state == "STOPPED" && report.pid == 0
+            return report.state == node_state::kStopped && report.pid == 0
                        ? OrderVerdict{Step::done, "stopped"}
                        : OrderVerdict{};
         case start:

@@ -314,7 +314,7 @@ int report(const std::vector<Errand>& errands, Terminal& terminal) {
     int code = kExitDone;
     for (const Errand& errand : errands) {
         record_node(terminal, {.name = errand.name(),
-                               .state = errand.state == "-" ? "UNKNOWN" : errand.state,
+                               .state = errand.state == "-" ? node_state::kUnknown : errand.state,
                                .ok = !errand.failure,
                                .accepted = errand.accepted,
                                .message = errand.text});

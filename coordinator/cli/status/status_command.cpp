@@ -80,7 +80,7 @@ Result<ClusterStatus> look(const ClusterFolder& folder, OutputFormat output) {
             status.notes.push_back(open);
         }
         const auto is_stopped = [](const NodeStatus& node) {
-            return node.state == "STOPPED" && !node.known();
+            return node.state == node_state::kStopped && !node.known();
         };
         if (!status.nodes.empty() && std::ranges::all_of(status.nodes, is_stopped)) {
             status.stopped = stopped_words(record.name, status.nodes.front().since);

@@ -87,7 +87,7 @@ std::vector<Cell> row(const NodeStatus& node, bool wide, WallTime now) {
                           {text_or_dash(node.code), code_colour},
                           {number_or_dash(node.pid)},
                           {node.address},
-                          {node.state == "STOPPED" ? "-" : age(node.since, now)},
+                          {node.state == node_state::kStopped ? "-" : age(node.since, now)},
                           {node.known() ? fmt::format("{}", node.restarts) : "-"}};
     if (wide) {
         out.insert(out.end(), {{text_or_dash(node.since)},
@@ -187,9 +187,9 @@ Colour state_colour(const std::string& state, bool ready) {
     if (ready) {
         return Colour::green;
     }
-    const bool bad =
-        state == "UNKNOWN" || state == "HELD" || state == "BACKOFF" || state == "FROZEN";
-    return bad ? Colour::red : state == "STOPPED" ? Colour::dim : Colour::yellow;
+    const bool bad = state == node_state::kUnknown || state == node_state::kHeld ||
+                     state == node_state::kBackoff || state == node_state::kFrozen;
+    return bad ? Colour::red : state == node_state::kStopped ? Colour::dim : Colour::yellow;
 }
 
 std::string render_status(const ClusterStatus& status, OutputFormat format,

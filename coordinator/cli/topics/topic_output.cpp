@@ -54,7 +54,7 @@ std::string inherited_settings(const Json::Value& settings, bool shows_all) {
             out += fmt::format("  {}={} ({})\n", printable(name),
                                printable(setting["value"].asString()),
                                source == "default" ? "default"
-                               : source == "file"  ? "server.properties"
+                               : source == "file"  ? file_name::kServerProperties
                                                    : "dynamic broker configuration");
         }
     }

@@ -180,7 +180,7 @@ void Down::warn_of_unclean(const std::vector<std::string>& stopped) {
         std::error_code error;
         for (const auto& entry :
              std::filesystem::directory_iterator(folder_.node(name).volume(), error)) {
-            if (std::filesystem::exists(entry.path() / "meta.properties", error) &&
+            if (std::filesystem::exists(entry.path() / file_name::kMetaProperties, error) &&
                 !std::filesystem::exists(entry.path() / ".kafka_cleanshutdown", error)) {
                 print_warning(
                     terminal_,

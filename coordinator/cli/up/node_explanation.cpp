@@ -13,7 +13,7 @@ namespace ballast::cli {
 void explain_node(const NodeWatch& node, const ClusterStart& start, Processes& processes,
                   Terminal& terminal) {
     print_problem(terminal, fmt::format("{}: {}", node.name, describe(node)));
-    if (node.report && node.report->state == "HELD" && !node.report->next_step.empty()) {
+    if (node.report && node.report->state == node_state::kHeld && !node.report->next_step.empty()) {
         terminal.write_error("    next: " + printable(node.report->next_step) + "\n");
     }
     const auto folder = start.folder().node(node.name);

@@ -20,19 +20,21 @@ using Paths = std::vector<std::filesystem::path>;
 
 constexpr std::array<std::string_view, 11> kClusterEntries = {"pki",
                                                               "coordinator",
-                                                              "cluster.yaml",
+                                                              file_name::kDocument,
                                                               "cluster-id",
                                                               "users",
                                                               "removed",
                                                               "replaced",
-                                                              "state.lock",
+                                                              file_name::kStateLock,
                                                               "cli-token",
                                                               "before-migration.json",
                                                               "declarations.yaml"};
 // These go last, by name: they make a broken-off purge findable.
-constexpr std::array<std::string_view, 3> kLastEntries = {"nodes", "cluster.json", "up.lock"};
+constexpr std::array<std::string_view, 3> kLastEntries = {"nodes", file_name::kRecord,
+                                                          file_name::kUpLock};
 constexpr std::array<std::string_view, 8> kNodeEntries = {
-    "pki", "run", "config", "log", "volume", "environment.json", "rack.json", "node.json"};
+    "pki",           "run", "config", "log", "volume", file_name::kEnvironment, file_name::kRack,
+    file_name::kNode};
 
 template <std::size_t N>
 bool is_one_of(const std::array<std::string_view, N>& names, const std::string& name) {

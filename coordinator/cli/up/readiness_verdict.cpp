@@ -8,8 +8,8 @@ namespace ballast::cli {
 
 bool is_stuck(const NodeWatch& node) {
     // A start guard that cannot see yet looks again as soon as ZooKeeper serves.
-    const bool held =
-        node.report && node.report->state == "HELD" && node.report->code != "START_GUARD_BLIND";
+    const bool held = node.report && node.report->state == node_state::kHeld &&
+                      node.report->code != "START_GUARD_BLIND";
     return node.init_status || held || (node.report && !node.report->run_wanted());
 }
 
@@ -56,7 +56,7 @@ std::string describe(const NodeWatch& node) {
         return "its agent is not responding";
     }
     const auto& report = *node.report;
-    if (!report.run_wanted() && report.state == "STOPPED") {
+    if (!report.run_wanted() && report.state == node_state::kStopped) {
         return report.reason.empty() ? "stopped on request" : report.reason;
     }
     std::string text = report.state;

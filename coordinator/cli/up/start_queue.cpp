@@ -8,10 +8,11 @@ namespace {
 // A broker that recovers its logs or is blocked can take any time, or wait for a queued one.
 bool takes_start_place(const NodeWatch& node, SteadyTime now) {
     constexpr std::chrono::minutes kLongest{2};
-    const auto state = node.report ? node.report->state : "STARTING";
+    const auto state = node.report ? node.report->state : node_state::kStarting;
     return node.started_now && !node.is_zookeeper && !node.is_controller && !is_stuck(node) &&
-           now - node.launched < kLongest && state != "RECOVERING" && state != "SERVING" &&
-           state != "FROZEN" && state != "HELD";
+           now - node.launched < kLongest && state != node_state::kRecovering &&
+           state != node_state::kServing && state != node_state::kFrozen &&
+           state != node_state::kHeld;
 }
 
 }  // namespace

@@ -72,7 +72,7 @@ void fail_node(NodeStop& node, ErrorKind kind, const std::string& message) {
 
 bool in_start_up(const NodeIdentity& identity, const Result<agent_api::NodeReport>& report) {
     return identity.role == Role::kafka && report && report->pid != 0 &&
-           (report->state == "STARTING" || report->state == "RECOVERING");
+           (report->state == node_state::kStarting || report->state == node_state::kRecovering);
 }
 
 // Asks the agent, or signals its init where no agent answers.
@@ -142,7 +142,7 @@ asio::awaitable<void> stop_node(std::shared_ptr<Stop> stop, std::size_t index) {
                 !input.hurry()) {
                 node.state = report->state;
                 node.detail = "waiting for its startup to finish";
-            } else if (!node.asked || (report && report->state != "DRAINING")) {
+            } else if (!node.asked || (report && report->state != node_state::kDraining)) {
                 co_await ask(*stop, node, *agent, init.process);
             } else {
                 node.asked = now;

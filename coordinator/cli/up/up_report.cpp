@@ -32,7 +32,7 @@ Json::Value to_result(const NodeWatch& node) {
     const bool is_known = node.report && !node.init_status;
     Json::Value out;
     out["name"] = node.name;
-    out["state"] = is_known ? node.report->state : "UNKNOWN";
+    out["state"] = is_known ? node.report->state : node_state::kUnknown;
     out["code"] = is_known ? node.report->code : "";
     out["reason"] = is_known ? node.report->reason : describe(node);
     out["ready"] = is_ready(node);

@@ -143,7 +143,7 @@ Result<void> check_new_folder(const ClusterFolder& folder) {
                 printable(folder.root.string()), problem));
     }
     // What a broken-off `up` leaves before there is a cluster.
-    constexpr std::array<std::string_view, 4> kOurs = {"up.lock", "cluster.yaml",
+    constexpr std::array<std::string_view, 4> kOurs = {file_name::kUpLock, file_name::kDocument,
                                                        ".cluster.yaml.tmp", ".cluster.json.tmp"};
     std::error_code error;
     for (const auto& entry : std::filesystem::directory_iterator(folder.root, error)) {

@@ -13,6 +13,7 @@
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
+#include "common/cluster/limits.hpp"
 #include "common/cluster/ports.hpp"
 #include "common/http/envelope.hpp"
 #include "common/http/server.hpp"
@@ -273,7 +274,6 @@ Error outdated_coordinator() {
 }
 
 Result<std::string> read_offered_token(const std::string& file) {
-    constexpr std::size_t kLargestTokenFile = 4096;
     TRY(const auto text, read_file(file == "-" ? "/dev/stdin" : file, kLargestTokenFile));
     if (!is_token_text(trim(text))) {
         return fail(ErrorKind::invalid,

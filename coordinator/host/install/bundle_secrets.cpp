@@ -15,16 +15,17 @@ namespace ballast {
 Result<void> fetch_current_ca(const ClusterFolder& folder) {
     TRY(const auto coordinator, find_coordinator(folder));
     TRY(const auto files, fetch_owned_files(coordinator));
-    if (!files.contains("pki/ca.key") || !files.contains("pki/ca.crt")) {
+    if (!files.contains(file_name::kCaKeyPath) || !files.contains(file_name::kCaCertificatePath)) {
         return fail(ErrorKind::refused, "the coordinator does not have the CA key");
     }
-    TRY_VOID(update_file_durably(folder.ca_certificate(), files.at("pki/ca.crt"), kPrivateFile));
+    TRY_VOID(update_file_durably(folder.ca_certificate(), files.at(file_name::kCaCertificatePath),
+                                 kPrivateFile));
     if (const auto password = files.find(std::string("pki/") + kReplicationPassword);
         password != files.end()) {
         TRY_VOID(
             update_file_durably(folder.root / password->first, password->second, kPrivateFile));
     }
-    return write_file_durably(folder.ca_key(), files.at("pki/ca.key"), kPrivateFile);
+    return write_file_durably(folder.ca_key(), files.at(file_name::kCaKeyPath), kPrivateFile);
 }
 
 Result<StateFiles> fetch_owned_files(const Coordinator& coordinator) {

@@ -24,12 +24,12 @@ namespace ballast {
 namespace {
 
 Result<void> check_same(const MachineRecord& record, const std::filesystem::path& home) {
-    const auto text = read_file(home / "machine.json");
+    const auto text = read_file(home / file_name::kMachine);
     if (!text) {
         return text.error().kind == ErrorKind::not_found ? Result<void>()
                                                          : std::unexpected(text.error());
     }
-    TRY(const auto present, record_in({{"machine.json", *text}}));
+    TRY(const auto present, record_in({{file_name::kMachine, *text}}));
     return present.cluster == record.cluster && present.machine == record.machine
                ? Result<void>()
                : fail(ErrorKind::refused,
@@ -44,7 +44,7 @@ Result<void> check_same(const MachineRecord& record, const std::filesystem::path
 // Bundles of earlier releases have the CA certificate only beside their keys.
 std::string ca_in_bundle(const MachineFiles& bundle) {
     for (const auto& [name, content] : bundle) {
-        if (name.ends_with("ca.crt")) {
+        if (name.ends_with(file_name::kCaCertificate)) {
             return content;
         }
     }
@@ -55,9 +55,9 @@ std::string ca_on_host(const std::filesystem::path& home) {
     auto found = read_file(ClusterFolder{home}.coordinator().ca_certificate()).value_or("");
     std::error_code error;
     for (const auto& keys : std::filesystem::directory_iterator(home / "keys", error)) {
-        found += read_file(keys.path() / "ca.crt").value_or("");
+        found += read_file(keys.path() / file_name::kCaCertificate).value_or("");
     }
-    return found.empty() ? read_file(home / "ca.crt").value_or("") : found;
+    return found.empty() ? read_file(home / file_name::kCaCertificate).value_or("") : found;
 }
 
 bool has_other_ca(const MachineFiles& bundle, const std::filesystem::path& home) {
@@ -99,7 +99,7 @@ Result<void> check_keeps_placement(const MachineFiles& bundle, const ClusterFold
 void keep_renewed_certificates(MachineFiles& bundle, const std::filesystem::path& home) {
     std::vector<std::string> outdated;
     for (const auto& [name, content] : bundle) {
-        if ((name.ends_with("ca.crt") || name.ends_with(kReplicationPassword)) &&
+        if ((name.ends_with(file_name::kCaCertificate) || name.ends_with(kReplicationPassword)) &&
             is_present(home / name)) {
             outdated.push_back(name);
         } else if (name.ends_with("/node.crt")) {
@@ -184,7 +184,7 @@ Result<MachineFiles> files_to_install(MachineFiles bundle, const std::filesystem
                         home.string(), record.cluster));
     }
     TRY_VOID(redirect_host_service(bundle, folder));
-    auto& text = bundle.at("cluster.yaml");
+    auto& text = bundle.at(file_name::kDocument);
     bundle[kInstalledDocument] = text;
     // A coordinator that moves back to a host finds an outdated configuration there.
     std::error_code error;
@@ -196,7 +196,7 @@ Result<MachineFiles> files_to_install(MachineFiles bundle, const std::filesystem
         bundle.erase(kDeclarationsFile);  // from now on, `ballast apply` changes them
     }
     if (is_in_force && offered.id == installed.id && read_file(home / kInstalledDocument) == text) {
-        bundle.erase("cluster.yaml");
+        bundle.erase(file_name::kDocument);
     } else if (is_in_force) {
         TRY(const auto current, read_cluster_document(folder));
         TRY(const auto merged, with_bundle_keys(current, offered_document));
@@ -248,7 +248,7 @@ Result<HostUser> choose_host_user(const std::filesystem::path& home, const std::
     // With systemd, the directory counts, because earlier releases could leave files of root in
     // it. Without systemd, the nodes' user need not own the directory itself.
     struct stat status{};
-    if (::stat((home / "machine.json").c_str(), &status) != 0 ||
+    if (::stat((home / file_name::kMachine).c_str(), &status) != 0 ||
         (with_systemd && ::stat(home.c_str(), &status) != 0)) {
         return wanted;
     }

@@ -73,7 +73,7 @@ Result<void> unpack(const MachineFiles& files, const MachineRecord& record,
                     const std::filesystem::path& home, FileCalls& calls) {
     // The configuration precedes the files from which the next installation concludes that it is
     // current. The generation precedes the rest, so that no older bundle follows after a crash.
-    std::vector<std::string> names{"cluster.yaml", kBundleFile, kInstalledHomes};
+    std::vector<std::string> names{file_name::kDocument, kBundleFile, kInstalledHomes};
     for (const auto& entry : files) {
         names.push_back(entry.first);
     }
@@ -89,9 +89,9 @@ Result<void> unpack(const MachineFiles& files, const MachineRecord& record,
     for (const auto& node : record.nodes) {
         const auto nodes = ClusterFolder{home}.node(node).nodes();
         std::error_code error;
-        if (files.contains("nodes.json") && std::filesystem::exists(nodes, error)) {
+        if (files.contains(file_name::kNodes) && std::filesystem::exists(nodes, error)) {
             TRY([[maybe_unused]] const bool written,
-                update_file_durably(nodes, files.at("nodes.json"), kPrivateFile, calls));
+                update_file_durably(nodes, files.at(file_name::kNodes), kPrivateFile, calls));
         }
     }
     return {};

@@ -335,8 +335,8 @@ Result<PreparedMachines> prepare_machines(const PrepareInputs& inputs) {
 
 Result<void> add_cluster_of(const std::filesystem::path& archive, const std::string& name) {
     TRY(const auto files, read_machine_archive(archive));
-    const auto hosts = files.find("hosts.yaml");
-    const auto nodes = files.find("nodes.json");
+    const auto hosts = files.find(file_name::kHosts);
+    const auto nodes = files.find(file_name::kNodes);
     if (hosts == files.end() || nodes == files.end()) {
         return fail(ErrorKind::invalid, archive.string() + " is not an operator bundle");
     }

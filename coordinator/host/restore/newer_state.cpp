@@ -52,14 +52,14 @@ void use_state(Backup& backup, const coordinator::NodeState& newer, const Presen
         if (file.first.starts_with("nodes/") ||
             (file.first.starts_with(kRevisionFiles) && number <= newer.state.generation)) {
             backup.files.insert(file);
-        } else if (file.first == "coordinator/coordinator.json") {
+        } else if (file.first == file_name::kCoordinatorPath) {
             backup.files[file.first] = file.second;
         }
     }
     std::erase_if(backup.files, [&](const auto& file) {
         return file.first.starts_with("nodes/") && !members.contains(split(file.first, '/')[1]);
     });
-    const auto& text = backup.files["cluster.yaml"] = document::to_yaml(newer.document);
+    const auto& text = backup.files[file_name::kDocument] = document::to_yaml(newer.document);
     backup.files.insert(revision_file({newer.state.generation, document::revision(newer.document),
                                        coordinator::adoption_note(present.now), text}));
 }
@@ -67,8 +67,8 @@ void use_state(Backup& backup, const coordinator::NodeState& newer, const Presen
 }  // namespace
 
 void keep_newer_state(Backup& backup, const PresentState& present, RestorePlan& plan) {
-    const auto saved =
-        document::read_accepted(backup.files["cluster.yaml"], "").value_or(document::Document{});
+    const auto saved = document::read_accepted(backup.files[file_name::kDocument], "")
+                           .value_or(document::Document{});
     const auto newer = find_newer_state(history_in(backup, saved), present.nodes);
     if (!newer) {
         plan.conflicts.push_back(newer.error().message + " after the restore");

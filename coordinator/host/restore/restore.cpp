@@ -27,7 +27,7 @@ bool path_exists(const std::filesystem::path& path) {
 
 // An interrupted restore has left the lock file.
 Result<void> check_restore_target(const ClusterFolder& folder) {
-    if (path_exists(folder.root / "machine.json")) {
+    if (path_exists(folder.root / file_name::kMachine)) {
         return fail(ErrorKind::refused,
                     fmt::format("{} belongs to a host of the cluster: add --take-over to make this "
                                 "host the coordinator, or restore the backup on the admin host",
@@ -47,8 +47,8 @@ Result<void> check_restore_target(const ClusterFolder& folder) {
 
 // A coordinator whose directory was deleted holds no lock there, but it still has its port.
 bool coordinator_listens(const Backup& backup) {
-    const auto identity = backup.files.find("coordinator/coordinator.json");
-    if (identity == backup.files.end() || backup.files.contains("hosts.yaml")) {
+    const auto identity = backup.files.find(file_name::kCoordinatorPath);
+    if (identity == backup.files.end() || backup.files.contains(file_name::kHosts)) {
         return false;
     }
     const auto root = parse_json(identity->second);
@@ -119,7 +119,7 @@ Result<void> write_restored_files(const RestorePlan& plan, const ClusterFolder& 
         return std::ranges::find(plan.seals, file) != plan.seals.end();
     });
     std::ranges::sort(files, {}, [](const auto& file) {
-        return file.first == "cluster.yaml" ? 0 : file.first.ends_with("/ca.crt") ? 2 : 1;
+        return file.first == file_name::kDocument ? 0 : file.first.ends_with("/ca.crt") ? 2 : 1;
     });
     files.insert(files.end(), plan.seals.begin(), plan.seals.end());
     for (const auto& [path, content] : files) {

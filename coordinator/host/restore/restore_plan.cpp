@@ -46,7 +46,7 @@ struct ClusterTraces {
 };
 
 ClusterTraces traces_in(const StateFiles& files) {
-    const auto record = content_of(files, "cluster.json");
+    const auto record = content_of(files, file_name::kRecord);
     ClusterTraces traces{.name = json_member(record, "name"),
                          .id = std::string(trim(content_of(files, "cluster-id"))),
                          .created = json_member(record, "created")};
@@ -70,7 +70,7 @@ struct StateSubject {
     std::string_view words;
 };
 constexpr std::array kStateSubjects{
-    StateSubject{"cluster.yaml", "the current cluster configuration"},
+    StateSubject{file_name::kDocument, "the current cluster configuration"},
     StateSubject{"coordinator/revisions/", "configuration revisions"},
     StateSubject{"coordinator/inventories/", "saved inventories"},
     StateSubject{"coordinator/token", "the current API tokens"},
@@ -97,7 +97,7 @@ class RestorePlanner {
           only_(only),
           saved_(traces_in(backup.files)),
           found_(traces_in(present.files)),
-          on_hosts_(backup.files.contains("hosts.yaml")) {}
+          on_hosts_(backup.files.contains(file_name::kHosts)) {}
 
     Result<RestorePlan> run() {
         TRY_VOID(check_backup());
@@ -132,20 +132,23 @@ class RestorePlanner {
     }
 
     Result<void> check_backup() const {
-        if (saved_.name != backup_.cluster || !backup_.files.contains("pki/ca.crt") ||
-            !backup_.files.contains("cluster.json") || !backup_.files.contains("cluster.yaml")) {
+        if (saved_.name != backup_.cluster ||
+            !backup_.files.contains(file_name::kCaCertificatePath) ||
+            !backup_.files.contains(file_name::kRecord) ||
+            !backup_.files.contains(file_name::kDocument)) {
             return fail(ErrorKind::invalid,
                         "the backup is damaged: it lacks cluster.json, cluster.yaml or pki/ca.crt",
                         "BACKUP_DAMAGED");
         }
-        const auto read = document::read_accepted(backup_.files.at("cluster.yaml"), "cluster.yaml");
+        const auto read =
+            document::read_accepted(backup_.files.at(file_name::kDocument), file_name::kDocument);
         if (!read) {
             return fail(ErrorKind::invalid,
                         "this version of Ballast cannot read the backup's cluster configuration; "
                         "restore it with the version that created it:\n" +
                             document::to_lines(read.error()));
         }
-        if (!only_.empty() && !present_.files.contains("cluster.json")) {
+        if (!only_.empty() && !present_.files.contains(file_name::kRecord)) {
             return fail(ErrorKind::refused,
                         "--only needs an intact cluster directory: restore the whole backup");
         }
@@ -163,8 +166,8 @@ class RestorePlanner {
                                                         found_.id, saved_.id);
         }
         // A directory made from an operator bundle has the cluster's CA, but its own time.
-        const bool is_other =
-            !found_.created.empty() && found_.created != saved_.created && differs("pki/ca.crt");
+        const bool is_other = !found_.created.empty() && found_.created != saved_.created &&
+                              differs(file_name::kCaCertificatePath);
         return is_other ? "a cluster with another CA, created at " + found_.created : "";
     }
 
@@ -196,7 +199,8 @@ class RestorePlanner {
             return false;
         }
         const auto pki = fmt::format("nodes/{}/pki/", node);
-        return !path.starts_with(pki) || !backup_.files.contains(path) || !differs(pki + "ca.crt");
+        return !path.starts_with(pki) || !backup_.files.contains(path) ||
+               !differs(pki + file_name::kCaCertificate);
     }
 
     // With `--only pki`, certificates that were renewed under the same CA stay.
@@ -222,7 +226,7 @@ class RestorePlanner {
         const bool is_issued = !path.starts_with("pki/") || path.starts_with("pki/operator.");
         const auto directory = path.substr(0, path.rfind('/') + 1);
         return node_keeps(path) || (only_ == "pki" && is_issued && present_.files.contains(path) &&
-                                    !differs(directory + "ca.crt"));
+                                    !differs(directory + file_name::kCaCertificate));
     }
 
     void compare_files() {
@@ -238,7 +242,8 @@ class RestorePlanner {
             }
         }
         // Other files and directories at the top can be the administrator's own.
-        const std::set<std::string_view> ours{"coordinator", "hosts.yaml", "nodes", "pki", "users"};
+        const std::set<std::string_view> ours{"coordinator", file_name::kHosts, "nodes", "pki",
+                                              "users"};
         for (const auto& [path, content] : present_.files) {
             if (!backup_.files.contains(path) && ours.contains(split(path, '/').front()) &&
                 is_chosen(path) && !stays(path)) {
@@ -290,7 +295,7 @@ class RestorePlanner {
     void compare_members() {
         // What an interrupted restore has written so far is no evidence of a removed node.
         const bool knows_members =
-            on_hosts_ ? present_.files.contains("cluster.json") : !present_.volumes.empty();
+            on_hosts_ ? present_.files.contains(file_name::kRecord) : !present_.volumes.empty();
         std::set<std::string> returning;
         for (const auto& node : saved_.nodes) {
             if (!(on_hosts_ ? found_.nodes.contains(node) : present_.volumes.contains(node))) {
@@ -356,7 +361,7 @@ class RestorePlanner {
     }
 
     void add_seals() {
-        for (const auto* path : {"hosts.yaml", "cluster.json"}) {
+        for (const auto* path : {file_name::kHosts, file_name::kRecord}) {
             if (!plan_.changes_nothing() && backup_.files.contains(path)) {
                 plan_.seals.emplace_back(path, backup_.files.at(path));
             }

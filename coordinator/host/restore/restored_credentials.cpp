@@ -19,8 +19,8 @@ std::vector<std::string> credential_notes(StateFiles before, StateFiles after) {
             tokens.push_back(token.name);
         }
     }
-    const auto trusted_before = certificates_in(before["pki/ca.crt"]);
-    const auto trusted_after = certificates_in(after["pki/ca.crt"]);
+    const auto trusted_before = certificates_in(before[file_name::kCaCertificatePath]);
+    const auto trusted_after = certificates_in(after[file_name::kCaCertificatePath]);
     std::vector<std::string> untrusted;
     std::vector<std::string> revived;
     for (const auto& [path, content] : after) {

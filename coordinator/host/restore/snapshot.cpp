@@ -56,7 +56,7 @@ Result<void> add_current_state(const ClusterFolder& folder, const CoordinatorGet
         return ids_of(current, role) == ids_of(prepared, role);
     };
     if (!listed.isMember("changed_members") && std::ranges::all_of(kAllRoles, has_same_nodes)) {
-        backup.files["cluster.yaml"] = document::to_yaml(current);
+        backup.files[file_name::kDocument] = document::to_yaml(current);
         return {};
     }
     const auto members = coordinator::matching_members(
@@ -105,7 +105,7 @@ Result<void> add_remote_secrets(const CoordinatorGet& get, Backup& backup) {
     TRY(backup.journal, with_owned_files(backup.journal, files));
     // A restore on this host may have left hosts and tokens that were removed since.
     std::erase_if(backup.files, [&](const auto& file) {
-        return files.contains("pki/ca.key") && is_owned_file(file.first) &&
+        return files.contains(file_name::kCaKeyPath) && is_owned_file(file.first) &&
                !file.first.starts_with("users/");
     });
     files.merge(backup.files);
@@ -151,13 +151,13 @@ Result<Snapshot> take_snapshot(const ClusterFolder& folder, const CoordinatorGet
     if (is_on_machines(folder) && get) {
         TRY_VOID(add_remote_secrets(get, backup));
     }
-    if (!backup.files.contains("pki/ca.crt")) {
+    if (!backup.files.contains(file_name::kCaCertificatePath)) {
         return fail(ErrorKind::refused,
                     fmt::format("{} is missing, so a backup would be useless: restore it with "
                                 "`ballast restore FILE --only pki`",
                                 folder.ca_certificate().string()));
     }
-    if (!backup.files.contains("pki/ca.key")) {
+    if (!backup.files.contains(file_name::kCaKeyPath)) {
         snapshot.warnings.push_back(
             fmt::format("the backup does not contain the CA key, because {} does not exist: run "
                         "`ballast backup` on the host that has the key",

@@ -27,16 +27,16 @@ namespace {
 // the current one, and a CA that the host no longer trusts stays removed.
 Result<void> use_current_ca(StateFiles& owned, const std::string& trusted,
                             const std::string& host_certificate) {
-    auto authorities = certificates_in(owned["pki/ca.crt"]);
+    auto authorities = certificates_in(owned[file_name::kCaCertificatePath]);
     std::erase_if(authorities,
                   [&](const std::string& authority) { return !trusted.contains(trim(authority)); });
-    for (const auto* const file : {"pki/ca.key", "pki/next-ca.key"}) {
+    for (const auto* const file : {file_name::kCaKeyPath, "pki/next-ca.key"}) {
         for (const auto& authority : authorities) {
             const auto look =
                 look_at_certificate(authority, owned.contains(file) ? owned[file] : "", "");
             if (look && look->has_its_key && is_of_any(host_certificate, {authority})) {
-                owned["pki/ca.crt"] = join(authorities, "");
-                owned["pki/ca.key"] = owned.extract(file).mapped();
+                owned[file_name::kCaCertificatePath] = join(authorities, "");
+                owned[file_name::kCaKeyPath] = owned.extract(file).mapped();
                 return {};
             }
         }
@@ -69,9 +69,9 @@ Result<void> choose_state(TakeOverPlan& plan, const Backup& backup, const Cluste
                              join(differences, "; "));
     }
     std::vector candidates{plan.state.state.members,
-                           read_file(home.root / "nodes.json").value_or("")};
+                           read_file(home.root / file_name::kNodes).value_or("")};
     for (const auto& [path, content] : backup.files) {
-        if (path.ends_with("nodes.json")) {
+        if (path.ends_with(file_name::kNodes)) {
             candidates.push_back(content);
         }
     }
@@ -231,7 +231,7 @@ Result<void> write_taken_over_state(const TakeOverPlan& plan, const Backup& back
                            coordinator::adoption_note(now), plan.state.state.configuration});
         TRY_VOID(store_private_file(home.root / path, content));
     }
-    TRY_VOID(store_private_file(home.root / "nodes.json", to_json(plan.members)));
+    TRY_VOID(store_private_file(home.root / file_name::kNodes, to_json(plan.members)));
     return store_placement(home.root, plan.placement);
 }
 

@@ -33,7 +33,7 @@ namespace {
 
 // Returns whether an earlier `ballast init` has left the directory.
 Result<bool> check_may_init(const ClusterFolder& home, const JoinedHost& host) {
-    if (!is_present(home.root / "machine.json") && !is_present(home.record())) {
+    if (!is_present(home.root / file_name::kMachine) && !is_present(home.record())) {
         return false;
     }
     const auto joined = read_joined_hosts(home).value_or(std::vector<JoinedHost>());
@@ -100,7 +100,7 @@ Result<JoinOutcome> init_cluster(const document::Document& document, const JoinO
     for (const auto& [path, content] : StateFiles{{kExpectedHosts, std::to_string(hosts)},
                                                   {kMembersChanged, ""},
                                                   {kInstalledHomes, homes_text(homes)},
-                                                  {"nodes.json", to_json(members)}}) {
+                                                  {file_name::kNodes, to_json(members)}}) {
         TRY_VOID(store_private_file(home.root / path, content));
     }
     TRY_VOID(change_document(
@@ -132,7 +132,7 @@ Result<void> start_as_coordinator(const JoinOutcome& site, JoinedHost host, Mach
     TRY(const auto issued, authority.issue({.name = host.subject}));
     TRY(const auto trusted, read_file(home.ca_certificate()));
     record.coordinator = true;
-    TRY_VOID(store_private_file(home.root / "machine.json", to_json_text(record)));
+    TRY_VOID(store_private_file(home.root / file_name::kMachine, to_json_text(record)));
     TRY_VOID(save_report(home, host.name, host.report));
     TRY_VOID(save_host(home, host));
     TRY_VOID(store_private_file(service.url(), coordinator_url(host.address)));
@@ -166,7 +166,7 @@ std::vector<std::filesystem::path> installed_homes() {
         std::error_code absent;
         found.assign(std::filesystem::directory_iterator(*parent, absent), {});
     }
-    std::erase_if(found, [](const auto& home) { return !is_present(home / "machine.json"); });
+    std::erase_if(found, [](const auto& home) { return !is_present(home / file_name::kMachine); });
     std::ranges::sort(found);
     return found;
 }
@@ -177,7 +177,7 @@ Result<std::filesystem::path> find_home(const std::string& cluster,
     std::vector<std::filesystem::path> found;
     if (cluster.empty() && dir.empty()) {
         found = installed_homes();
-    } else if (is_present(home / "machine.json")) {
+    } else if (is_present(home / file_name::kMachine)) {
         found = {home};
     }
     if (found.size() > 1) {

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
+#include "common/cluster/limits.hpp"
 #include "common/net/address.hpp"
 #include "common/net/look_up.hpp"
 #include "common/net/run_here.hpp"

@@ -83,7 +83,8 @@ Result<MachineRecord> record_for(const JoinOptions& options, const PinnedCoordin
     }
     // A host that has joined before may have missed a CA rotation.
     if (!record->nodes.empty() && !is_present(HostServiceFiles(home).root)) {
-        const auto installed = read_file(home / "keys" / record->nodes.front() / "ca.crt");
+        const auto installed =
+            read_file(home / "keys" / record->nodes.front() / file_name::kCaCertificate);
         if (installed && !share_certificate(*installed, pinned.trusted)) {
             return fail(ErrorKind::refused,
                         fmt::format("the nodes in {} have another CA, so they belong to another "
@@ -98,15 +99,16 @@ Result<MachineRecord> record_for(const JoinOptions& options, const PinnedCoordin
 tls::Context context_with_proof(const PinnedCoordinator& pinned, const MachineRecord& record,
                                 const std::filesystem::path& home) {
     const TemporaryFolder temporary;
-    const auto trusted = temporary.path() / "ca.crt";
+    const auto trusted = temporary.path() / file_name::kCaCertificate;
     for (const auto& node : record.nodes) {
         const auto keys = home / "keys" / node;
-        const auto certificate = read_file(keys / "node.crt").value_or("");
+        const auto certificate = read_file(keys / file_name::kNodeCertificate).value_or("");
         if (is_of_any(certificate, certificates_in(pinned.trusted)) &&
             tls::not_after(certificate).value_or(WallTime{}) > SystemClock().wall() &&
             write_file_durably(trusted, pinned.trusted)) {
-            return tls::client_context(
-                       {.ca = trusted, .certificate = keys / "node.crt", .key = keys / "node.key"})
+            return tls::client_context({.ca = trusted,
+                                        .certificate = keys / file_name::kNodeCertificate,
+                                        .key = keys / file_name::kNodeKey})
                 .value_or(pinned.context);
         }
     }
@@ -242,7 +244,7 @@ Result<JoinOutcome> join_cluster(const JoinOptions& options) {
 
     const HostServiceFiles files(home);
     TRY_VOID(make_folders(files.root, kPrivateFolder));
-    TRY_VOID(update_file_durably(home / "machine.json", to_json_text(record), kPrivateFile));
+    TRY_VOID(update_file_durably(home / file_name::kMachine, to_json_text(record), kPrivateFile));
     TRY_VOID(write_file_durably(files.url(), options.url, kPrivateFile));
     TRY_VOID(write_file_durably(files.trusted(), pinned.trusted, kPrivateFile));
     TRY_VOID(write_file_durably(files.credentials(), certificate + request.key, kPrivateFile));

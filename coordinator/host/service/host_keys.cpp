@@ -29,7 +29,8 @@ Result<void> update_running_node(const ClusterFolder& folder, const std::string&
     if (!is_present(live)) {
         return {};
     }
-    for (const auto* name : {"ca.crt", "node.key", "node.crt", kReplicationPassword}) {
+    for (const auto* name : {file_name::kCaCertificate, file_name::kNodeKey,
+                             file_name::kNodeCertificate, kReplicationPassword}) {
         if (!is_present(folder.root / "keys" / node / name)) {
             continue;
         }
@@ -56,7 +57,8 @@ Result<void> keep_host_key(const ClusterFolder& folder, const HostTrust& trust,
                            const AskAsHost& ask) {
     const HostServiceFiles files(folder.root);
     TRY_VOID(update_file_durably(files.trusted(), trust.trusted, kPrivateFile));
-    TRY_VOID(update_file_durably(folder.root / "ca.crt", trust.trusted, kPrivateFile));
+    TRY_VOID(
+        update_file_durably(folder.root / file_name::kCaCertificate, trust.trusted, kPrivateFile));
     TRY(const auto pem, read_file(files.credentials()));
     if (!needs_certificate(pem, trust.signing, {}, SystemClock().wall())) {
         return {};
@@ -73,8 +75,9 @@ Result<void> finish_renewal(const ClusterFolder& folder, const std::string& node
     TRY(const auto pair, read_file(keys / kNextPair));
     const auto key = pair.rfind("-----BEGIN");
     if (key != std::string::npos) {
-        TRY_VOID(write_file_durably(keys / "node.key", pair.substr(key), kPrivateFile));
-        TRY_VOID(write_file_durably(keys / "node.crt", pair.substr(0, key), kPrivateFile));
+        TRY_VOID(write_file_durably(keys / file_name::kNodeKey, pair.substr(key), kPrivateFile));
+        TRY_VOID(write_file_durably(keys / file_name::kNodeCertificate, pair.substr(0, key),
+                                    kPrivateFile));
         TRY_VOID(update_running_node(folder, node));
     }
     std::error_code ignored;
@@ -87,7 +90,7 @@ Result<bool> keep_node_key(const ClusterFolder& folder, const std::string& node,
                            const HostTrust& trust, const AskAsHost& ask) {
     const auto keys = folder.root / "keys" / node;
     TRY_VOID(make_folders(keys, kPrivateFolder));
-    TRY_VOID(update_file_durably(keys / "ca.crt", trust.trusted, kPrivateFile));
+    TRY_VOID(update_file_durably(keys / file_name::kCaCertificate, trust.trusted, kPrivateFile));
     if (trust.replication_password &&
         (!is_present(keys / kReplicationPassword) ||
          parse_replication_passwords(*trust.replication_password).serial >
@@ -95,8 +98,8 @@ Result<bool> keep_node_key(const ClusterFolder& folder, const std::string& node,
         TRY_VOID(write_file_durably(keys / kReplicationPassword, *trust.replication_password,
                                     kPrivateFile));
     }
-    const auto pem =
-        read_file(keys / "node.crt").value_or("") + read_file(keys / "node.key").value_or("");
+    const auto pem = read_file(keys / file_name::kNodeCertificate).value_or("") +
+                     read_file(keys / file_name::kNodeKey).value_or("");
     const bool is_new = renew || needs_certificate(pem, trust.signing, names, SystemClock().wall());
     if (is_new) {
         TRY(const auto pair, obtain_pair(node, ask));

@@ -145,7 +145,7 @@ Result<bool> HostNodeControl::remove(const std::string& cluster, const std::stri
     std::error_code error;
     // The link leads to the copy of its keys in memory.
     if (const auto live = std::filesystem::read_symlink(place.pki(), error); !error) {
-        std::filesystem::remove(live / "node.key", error);
+        std::filesystem::remove(live / file_name::kNodeKey, error);
     }
     if (is_present(place.root)) {
         TRY_VOID(put_aside(folder_, node, purge));

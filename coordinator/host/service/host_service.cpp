@@ -133,8 +133,8 @@ Result<void> HostService::follow_coordinator() {
     if (record_.coordinator &&
         read_members(folder_).value_or(ClusterNodes{}).coordinator != placement.address) {
         record_.coordinator = false;
-        TRY_VOID(
-            write_file_durably(folder_.root / "machine.json", to_json_text(record_), kPrivateFile));
+        TRY_VOID(write_file_durably(folder_.root / file_name::kMachine, to_json_text(record_),
+                                    kPrivateFile));
     }
     TRY_VOID(store_placement(folder_.root, placement));
     TRY_VOID(point_to_coordinator(folder_, placement.address));
@@ -216,8 +216,8 @@ Result<void> HostService::store_members() {
     // On the coordinator's host, these files are the originals.
     if (!record_.coordinator) {
         TRY_VOID(update_file_durably(folder_.document(), assignment_.configuration, kPrivateFile));
-        TRY_VOID(
-            update_file_durably(folder_.root / "nodes.json", assignment_.members, kPrivateFile));
+        TRY_VOID(update_file_durably(folder_.root / file_name::kNodes, assignment_.members,
+                                     kPrivateFile));
         if (assignment_.members_changed) {
             TRY_VOID(update_file_durably(folder_.root / kMembersChanged, "", kPrivateFile));
         }
@@ -229,8 +229,8 @@ Result<void> HostService::store_members() {
             record_.nodes.push_back(node.name);
         }
     }
-    TRY_VOID(
-        update_file_durably(folder_.root / "machine.json", to_json_text(record_), kPrivateFile));
+    TRY_VOID(update_file_durably(folder_.root / file_name::kMachine, to_json_text(record_),
+                                 kPrivateFile));
     return {};
 }
 

@@ -62,8 +62,8 @@ Result<Json::Value> ask_over_tls(const http::Endpoint& endpoint, tls::Context co
 }
 
 Result<MachineRecord> read_machine_record(const std::filesystem::path& home) {
-    TRY(const auto text, read_file(home / "machine.json"));
-    TRY(auto record, record_in({{"machine.json", text}}));
+    TRY(const auto text, read_file(home / file_name::kMachine));
+    TRY(auto record, record_in({{file_name::kMachine, text}}));
     // Root makes unit names from it.
     if (!std::ranges::all_of(record.cluster, [](unsigned char c) {
             return std::isalnum(c) != 0 || c == '-' || c == '_';

@@ -21,7 +21,7 @@ struct HostServiceFiles {
     std::filesystem::path root;
 
     std::filesystem::path url() const { return root / "coordinator-url"; }
-    std::filesystem::path trusted() const { return root / "ca.crt"; }
+    std::filesystem::path trusted() const { return root / file_name::kCaCertificate; }
     // The key and the certificate are in one file, so that they change together.
     std::filesystem::path credentials() const { return root / "host.pem"; }
     std::filesystem::path done() const { return root / "done.json"; }

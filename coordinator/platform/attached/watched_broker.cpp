@@ -212,7 +212,7 @@ class WatchedBroker final : public agent_api::Agent {
             .id = id_,
             .address = broker.address.host,
             .rack = broker.address.rack,
-            .state = "SERVING",
+            .state = node_state::kServing,
             .intent = "running",
             .incarnation = restart.incarnation,
             .epoch = own_.epoch,
@@ -220,7 +220,7 @@ class WatchedBroker final : public agent_api::Agent {
             .broker = agent_api::BrokerFigures{.offline_log_dirs = own_.offline_log_dirs},
             .canary = all_.canary.figures(id_)};
         if (restart.is_active) {
-            node.state = restart.has_left() ? "STARTING" : "DRAINING";
+            node.state = restart.has_left() ? node_state::kStarting : node_state::kDraining;
             node.reason = own_.command_ended
                               ? "the restart command has ended"
                               : fmt::format("the restart command is running as process {}",
@@ -229,7 +229,7 @@ class WatchedBroker final : public agent_api::Agent {
         } else if (!broker.is_registered && own_.lacks_listener) {
             co_return fail(ErrorKind::unreachable, kLacksListener);
         } else if (!broker.is_registered) {
-            node.state = "STOPPED";
+            node.state = node_state::kStopped;
             node.reason = kNotListed;
             node.next_step = kStartBroker;
             node.incarnation.clear();
@@ -240,7 +240,7 @@ class WatchedBroker final : public agent_api::Agent {
             own_.since = clock_.wall();
         }
         node.since = own_.since;
-        node.ready = node.state == "SERVING";
+        node.ready = node.state == node_state::kServing;
         co_return to_json(agent_api::to_json_value(std::move(node)));
     }
 };

@@ -23,7 +23,7 @@ namespace {
 std::map<std::string, Machine> known_hosts(const StateFiles& files) {
     std::map<std::string, Machine> known;
     for (const auto& [path, content] : files) {
-        if (path == "hosts.yaml") {
+        if (path == file_name::kHosts) {
             for (const auto listed = read_hosts_file(content, path).value_or(Machines{});
                  const auto& host : listed.all) {
                 known.try_emplace(host.address, host);
@@ -71,7 +71,7 @@ std::string hosts_file_text(std::map<std::string, Machine> known,
 std::map<std::string, std::string> racks_of_hosts(const ClusterFolder& home) {
     std::map<std::string, std::string> racks;
     for (const auto& [address, host] :
-         known_hosts({{"hosts.yaml", read_file(home.hosts()).value_or("")}})) {
+         known_hosts({{file_name::kHosts, read_file(home.hosts()).value_or("")}})) {
         racks[address] = host.rack;
     }
     for (const auto& host : read_joined_hosts(home).value_or(std::vector<JoinedHost>{})) {
@@ -89,11 +89,11 @@ void describe_members(StateFiles& files, const document::Document& document,
                members.named(split(file.first, '/')[1]) == nullptr;
     });
     const auto nodes = node_identities(members);
-    files["hosts.yaml"] = hosts_file_text(known_hosts(files), document, members);
-    files["cluster.yaml"] = document::to_yaml(document);
-    files["coordinator/coordinator.json"] =
+    files[file_name::kHosts] = hosts_file_text(known_hosts(files), document, members);
+    files[file_name::kDocument] = document::to_yaml(document);
+    files[file_name::kCoordinatorPath] =
         coordinator_identity_text(members.cluster, members.coordinator, nodes);
-    const auto& listed = files["nodes.json"] = to_json(members);
+    const auto& listed = files[file_name::kNodes] = to_json(members);
     for (const auto& node : nodes) {
         files[fmt::format("nodes/{}/node.json", node.name)] = to_json(node);
         files[fmt::format("nodes/{}/nodes.json", node.name)] = listed;
@@ -110,24 +110,29 @@ Result<StateFiles> admin_files_of_host(const ClusterFolder& home, WallTime now) 
     TRY(const auto document, read_cluster_document(home));
     TRY(const auto members, read_members(home));
     describe_members(files, document, members);
-    files["cluster.json"] =
+    files[file_name::kRecord] =
         to_json(ClusterRecord{.name = members.cluster, .created = to_rfc3339(now)});
-    files.try_emplace("pki/ca.crt", files["coordinator/pki/ca.crt"]);
+    files.try_emplace(file_name::kCaCertificatePath, files["coordinator/pki/ca.crt"]);
     if (const auto authority = load_authority(home)) {
         TRY(const auto issued,
             authority->issue({.name = "operator", .role = tls::Role::operator_}));
-        files["pki/operator.crt"] = issued.certificate;
-        files["pki/operator.key"] = issued.key;
+        files[file_name::kOperatorCertificatePath] = issued.certificate;
+        files[file_name::kOperatorKeyPath] = issued.key;
     }
     return files;
 }
 
 StateFiles operator_files_in(StateFiles files) {
-    const std::set<std::string_view> wanted{
-        "cluster.yaml",     "nodes.json",       "hosts.yaml",
-        kBundleFile,        kPlacementFile,     "pki/ca.crt",
-        "pki/operator.crt", "pki/operator.key", "coordinator/coordinator.json",
-        "coordinator/token"};
+    const std::set<std::string_view> wanted{file_name::kDocument,
+                                            file_name::kNodes,
+                                            file_name::kHosts,
+                                            kBundleFile,
+                                            kPlacementFile,
+                                            file_name::kCaCertificatePath,
+                                            file_name::kOperatorCertificatePath,
+                                            file_name::kOperatorKeyPath,
+                                            file_name::kCoordinatorPath,
+                                            "coordinator/token"};
     std::erase_if(files, [&](const auto& file) { return !wanted.contains(file.first); });
     return files;
 }

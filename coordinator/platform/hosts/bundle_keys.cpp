@@ -1,5 +1,6 @@
 #include "coordinator/platform/hosts/bundle_keys.hpp"
 
+#include "common/cluster/file_name.hpp"
 #include "common/document/migration.hpp"
 
 namespace ballast {
@@ -43,7 +44,7 @@ Result<document::Document> with_bundle_keys(const document::Document& current,
     for (const auto role : {Role::kafka, Role::controller, Role::zookeeper}) {
         merged = with_replicas(std::move(merged), role, replicas_of(bundle, role));
     }
-    if (const auto read = document::read_accepted(to_yaml(merged), "cluster.yaml"); !read) {
+    if (const auto read = document::read_accepted(to_yaml(merged), file_name::kDocument); !read) {
         return fail(ErrorKind::refused,
                     "nothing was changed: the new node counts do not fit the current cluster "
                     "configuration; correct it with `ballast apply` first:\n" +

@@ -58,7 +58,8 @@ Result<bool> place_first_nodes(const ClusterFolder& folder, WallTime now) {
         TRY_VOID(change_document(
             folder, layout.document,
             {.at = to_rfc3339(now), .by = "coordinator", .reason = "the hosts have joined"}));
-        TRY_VOID(write_file_durably(folder.root / "nodes.json", to_json(members), kPrivateFile));
+        TRY_VOID(
+            write_file_durably(folder.root / file_name::kNodes, to_json(members), kPrivateFile));
     }
     for (auto& host : present.hosts) {
         for (const auto& name : members_at(members, host.address)) {

@@ -110,7 +110,8 @@ class HostNodes final : public NodePlatform {
             TRY_VOID(save_host(folder_, host));
         }
         TRY_VOID(update_file_durably(folder_.root / kMembersChanged, "", kPrivateFile));
-        TRY_VOID(update_file_durably(folder_.root / "nodes.json", to_json(members), kPrivateFile));
+        TRY_VOID(
+            update_file_durably(folder_.root / file_name::kNodes, to_json(members), kPrivateFile));
         if (to_yaml(layout.document) != to_yaml(present->document)) {
             TRY_VOID(change_document(folder_, layout.document, change.note));
         }

@@ -7,6 +7,7 @@
 #include <tuple>
 
 #include "common/base/text.hpp"
+#include "common/cluster/limits.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/document/members.hpp"
 #include "common/document/migration.hpp"
@@ -18,7 +19,6 @@ namespace ballast {
 namespace {
 
 constexpr std::size_t kListedHosts = 5;
-constexpr int kJavaForKafka4 = 17;
 
 class Placement {
   public:
@@ -164,7 +164,7 @@ std::string missing_software(const JoinedHost& host, const std::string& kafka_ve
             "host {0} does not have Kafka {1} (install the package ballast-kafka-{1} there)",
             host.name, kafka_version);
     }
-    const int java = kafka_version.starts_with("3.") ? kOldestJava : kJavaForKafka4;
+    const int java = kafka_version.starts_with("3.") ? kOldestJava : kOldestJavaOfKafka4;
     return host.report.java_version >= java
                ? ""
                : fmt::format("host {} does not have Java {} or newer (install it there)", host.name,

@@ -232,7 +232,7 @@ Result<void> save_report(const ClusterFolder& folder, const std::string& name,
 }
 
 Result<ClusterNodes> read_members(const ClusterFolder& folder) {
-    TRY(const auto text, read_file(folder.root / "nodes.json"));
+    TRY(const auto text, read_file(folder.root / file_name::kNodes));
     return parse_cluster_nodes(text);
 }
 
@@ -296,8 +296,8 @@ Result<void> point_to_coordinator(const ClusterFolder& folder, const std::string
     for (const auto& directory : directories) {
         if (auto members = read_members({directory})) {
             members->coordinator = address;
-            TRY_VOID(
-                update_file_durably(directory / "nodes.json", to_json(*members), kPrivateFile));
+            TRY_VOID(update_file_durably(directory / file_name::kNodes, to_json(*members),
+                                         kPrivateFile));
         }
     }
     return {};

@@ -21,7 +21,6 @@
 namespace ballast {
 namespace {
 
-constexpr const char* kRecord = "machine.json";
 constexpr std::size_t kMostFiles = 2000;
 constexpr la_int64_t kLargestFile = la_int64_t{16} << 20U;  // a journal
 
@@ -46,8 +45,8 @@ Result<void> add_all(MachineFiles& files, const std::string& prefix,
 
 Result<MachineFiles> common_files(const ClusterFolder& folder, const MachineLayout& layout) {
     TRY(const auto set, read_bundle_set(folder.root));
-    MachineFiles files{{"cluster.yaml", document::to_yaml(layout.document)},
-                       {"nodes.json", to_json(layout.cluster)},
+    MachineFiles files{{file_name::kDocument, document::to_yaml(layout.document)},
+                       {file_name::kNodes, to_json(layout.cluster)},
                        {kBundleFile, to_json(set)}};
     if (const auto placement = read_file(folder.root / kPlacementFile)) {
         files[kPlacementFile] = *placement;
@@ -75,13 +74,14 @@ Result<MachineFiles> files_of_machine(const ClusterFolder& folder, const Machine
                                .nodes = layout.nodes.at(machine),
                                .coordinator = machine == layout.coordinator};
     TRY(auto files, common_files(folder, layout));
-    files[kRecord] = to_json_text(record);
+    files[file_name::kMachine] = to_json_text(record);
     // It identifies the cluster even in the bundle of a host that has no node any more.
-    TRY_VOID(add_file(files, "ca.crt", folder.ca_certificate()));
+    TRY_VOID(add_file(files, file_name::kCaCertificate, folder.ca_certificate()));
     for (const auto& name : record.nodes) {
         const auto prefix = fmt::format("keys/{}/", name);
         TRY_VOID(
-            add_all(files, prefix, folder.node(name).pki(), {"ca.crt", "node.crt", "node.key"}));
+            add_all(files, prefix, folder.node(name).pki(),
+                    {file_name::kCaCertificate, file_name::kNodeCertificate, file_name::kNodeKey}));
         TRY_VOID(add_all(files, prefix, folder.pki(), {kReplicationPassword}));
     }
     if (record.coordinator) {
@@ -95,9 +95,11 @@ Result<MachineFiles> files_of_machine(const ClusterFolder& folder, const Machine
             TRY_VOID(add_file(files, fmt::format("coordinator/{}", coordinator::kMovedJournal),
                               journal));
         }
-        TRY_VOID(add_all(files, "coordinator/", coordinator.root, {"coordinator.json", "token"}));
-        TRY_VOID(add_all(files, "coordinator/pki/", coordinator.pki(),
-                         {"ca.crt", "node.crt", "node.key"}));
+        TRY_VOID(
+            add_all(files, "coordinator/", coordinator.root, {file_name::kCoordinator, "token"}));
+        TRY_VOID(
+            add_all(files, "coordinator/pki/", coordinator.pki(),
+                    {file_name::kCaCertificate, file_name::kNodeCertificate, file_name::kNodeKey}));
     }
     return files;
 }
@@ -105,9 +107,11 @@ Result<MachineFiles> files_of_machine(const ClusterFolder& folder, const Machine
 Result<MachineFiles> files_of_operator(const ClusterFolder& folder, const MachineLayout& layout) {
     TRY(auto files, common_files(folder, layout));
     TRY_VOID(add_file(files, folder.hosts().filename(), folder.hosts()));
-    TRY_VOID(add_all(files, "pki/", folder.pki(), {"ca.crt", "operator.crt", "operator.key"}));
-    TRY_VOID(
-        add_all(files, "coordinator/", folder.coordinator().root, {"coordinator.json", "token"}));
+    TRY_VOID(add_all(
+        files, "pki/", folder.pki(),
+        {file_name::kCaCertificate, file_name::kOperatorCertificate, file_name::kOperatorKey}));
+    TRY_VOID(add_all(files, "coordinator/", folder.coordinator().root,
+                     {file_name::kCoordinator, "token"}));
     return files;
 }
 
@@ -162,20 +166,20 @@ Result<MachineFiles> read_machine_archive(const std::filesystem::path& file) {
 }
 
 Result<document::Document> document_in(const MachineFiles& files) {
-    const auto text = files.find("cluster.yaml");
+    const auto text = files.find(file_name::kDocument);
     const auto document =
-        document::read_accepted(text == files.end() ? "" : text->second, "cluster.yaml");
+        document::read_accepted(text == files.end() ? "" : text->second, file_name::kDocument);
     return document ? Result<document::Document>(*document)
                     : fail(ErrorKind::invalid, document::to_lines(document.error()));
 }
 
 Result<ClusterNodes> cluster_in(const MachineFiles& files) {
-    const auto text = files.find("nodes.json");
+    const auto text = files.find(file_name::kNodes);
     return parse_cluster_nodes(text == files.end() ? "" : text->second);
 }
 
 Result<MachineRecord> record_in(const MachineFiles& files) {
-    const auto text = files.find(kRecord);
+    const auto text = files.find(file_name::kMachine);
     if (text == files.end()) {
         return fail(ErrorKind::invalid,
                     "the archive has no machine.json, so it is not a host bundle");

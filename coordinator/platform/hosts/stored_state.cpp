@@ -35,7 +35,7 @@ Result<void> adopt_host_members(const ClusterFolder& folder, const NodeState& ne
     if (!hosts.empty() && !has_same_placement(before, members)) {
         TRY_VOID(update_file_durably(folder.root / kMembersChanged, "", kPrivateFile));
     }
-    TRY_VOID(update_file_durably(folder.root / "nodes.json", to_json(members), kPrivateFile));
+    TRY_VOID(update_file_durably(folder.root / file_name::kNodes, to_json(members), kPrivateFile));
     TRY_VOID(
         write_coordinator(folder, members.cluster, members.coordinator, node_identities(members)));
     return {};

@@ -14,8 +14,6 @@ namespace ballast::coordinator {
 namespace {
 
 constexpr const char* kClaims = "claims";
-constexpr const char* kDocument = "cluster.yaml";
-constexpr const char* kNodes = "nodes.json";
 constexpr const char* kJoined = "joined";  // the wish, and after it the brokers' names
 constexpr const char* kStopped = "stopped";
 constexpr const char* kPrevious = "previous-";
@@ -49,16 +47,17 @@ Result<BirthMark> read_birth_mark(const Json::Value& config_map) {
     }
     const auto name = fmt::format("ConfigMap {}: ", config_map["metadata"]["name"].asString());
     mark.files.document.name.clear();
-    if (data.isMember(kDocument)) {
-        auto document = document::read_accepted(data[kDocument].asString(), name + kDocument);
+    if (data.isMember(file_name::kDocument)) {
+        auto document = document::read_accepted(data[file_name::kDocument].asString(),
+                                                name + file_name::kDocument);
         if (!document) {
             return fail(ErrorKind::invalid, document::to_lines(document.error()));
         }
         mark.files.document = *std::move(document);
     }
-    auto nodes = parse_cluster_nodes(data.get(kNodes, "").asString());
+    auto nodes = parse_cluster_nodes(data.get(file_name::kNodes, "").asString());
     if (!nodes) {
-        return std::unexpected(in_context(std::move(nodes).error(), name + kNodes));
+        return std::unexpected(in_context(std::move(nodes).error(), name + file_name::kNodes));
     }
     mark.files.nodes = *std::move(nodes);
     mark.oldest_kafka = data.get(kOldestKafka, "").asString();
@@ -98,13 +97,13 @@ Json::Value to_data(const NewBrokers& joined) {
 
 Json::Value to_data(const document::Document& document) {
     Json::Value data;
-    data[kDocument] = document::to_yaml(document);
+    data[file_name::kDocument] = document::to_yaml(document);
     return data;
 }
 
 Json::Value to_data(const ClusterFiles& files) {
     auto data = to_data(files.document);
-    data[kNodes] = to_json(files.nodes);
+    data[file_name::kNodes] = to_json(files.nodes);
     return data;
 }
 
@@ -151,14 +150,15 @@ Json::Value retired_data(const Json::Value& data) {
             change[key] = Json::Value();
         }
     }
-    for (const std::string key : {kDocument, kNodes}) {
+    for (const std::string key : {file_name::kDocument, file_name::kNodes}) {
         change[kPrevious + key] = data[key];
     }
     return change;
 }
 
 bool is_retired(const Json::Value& data) {
-    return !data.isMember(kNodes) && data.isMember(kPrevious + std::string(kNodes));
+    return !data.isMember(file_name::kNodes) &&
+           data.isMember(kPrevious + std::string(file_name::kNodes));
 }
 
 BirthStep next_birth_step(const std::optional<BirthMark>& mark, const VolumeClaims& own,

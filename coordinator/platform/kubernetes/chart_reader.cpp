@@ -57,9 +57,9 @@ boost::asio::awaitable<Result<bool>> ChartReader::read(const ClusterFiles& prese
         wanted != parsed_) {
         // Thousands of declared topics take a second.
         CO_TRY_VOID(co_await run_blocking(disk, [&] {
-            const auto text = chart["data"]["cluster.yaml"].asString();
+            const auto text = chart["data"][file_name::kDocument].asString();
             kafka_version_ = kafka_version_named_in(text);
-            files_ = parse_cluster_files(text, chart["data"]["nodes.json"].asString(),
+            files_ = parse_cluster_files(text, chart["data"][file_name::kNodes].asString(),
                                          "ConfigMap " + cluster_, cluster_, &present);
             deliveries_ = parse_deliveries(chart["data"]["deliveries"].asString());
             digest_ = sha256_hex(text);

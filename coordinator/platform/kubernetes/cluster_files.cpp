@@ -10,9 +10,6 @@
 namespace ballast::coordinator {
 namespace {
 
-constexpr const char* kDocumentFile = "cluster.yaml";
-constexpr const char* kNodesFile = "nodes.json";
-
 Result<void> check_name(const std::string& name, const std::string& cluster,
                         const std::string& file) {
     return name == cluster
@@ -25,16 +22,16 @@ Result<void> check_name(const std::string& name, const std::string& cluster,
 
 Result<ClusterFiles> read_cluster_files(const std::filesystem::path& folder,
                                         const std::string& cluster, const ClusterFiles* accepted) {
-    TRY(const auto document, read_file(folder / kDocumentFile));
-    TRY(const auto nodes, read_file(folder / kNodesFile));
+    TRY(const auto document, read_file(folder / file_name::kDocument));
+    TRY(const auto nodes, read_file(folder / file_name::kNodes));
     return parse_cluster_files(document, nodes, folder.string(), cluster, accepted);
 }
 
 Result<ClusterFiles> parse_cluster_files(const std::string& document, const std::string& nodes_text,
                                          const std::string& place, const std::string& cluster,
                                          const ClusterFiles* accepted) {
-    const auto document_file = place + "/" + kDocumentFile;
-    const auto nodes_file = place + "/" + kNodesFile;
+    const auto document_file = place + "/" + file_name::kDocument;
+    const auto nodes_file = place + "/" + file_name::kNodes;
     ClusterFiles files;
     // Unlike a person's file, the chart may bring controllers to a cluster that has ZooKeeper.
     const auto known = accepted == nullptr ? document::Document{}

@@ -20,7 +20,6 @@
 namespace ballast::coordinator {
 namespace {
 
-constexpr const char* kAuthority = "ca.crt";
 constexpr int kMostTries = 10;
 constexpr std::size_t kLargestSecret = std::size_t{1} << 20U;
 constexpr const char* kCaSecret = "-ca";
@@ -96,10 +95,10 @@ Result<std::vector<KeptFile>> files_below(const std::filesystem::path& directory
 // `texts` is the content of the Secret, which may name files that do not exist yet.
 Result<std::vector<KeptFile>> files_of_operators(const ClusterFolder& folder, const Texts& texts) {
     const auto coordinator = folder.coordinator();
-    std::vector<KeptFile> files{{kAuthority, folder.ca_certificate()},
-                                {"ca.key", folder.ca_key()},
-                                {"operator.crt", folder.operator_certificate()},
-                                {"operator.key", folder.operator_key()},
+    std::vector<KeptFile> files{{file_name::kCaCertificate, folder.ca_certificate()},
+                                {file_name::kCaKey, folder.ca_key()},
+                                {file_name::kOperatorCertificate, folder.operator_certificate()},
+                                {file_name::kOperatorKey, folder.operator_key()},
                                 {"coordinator.crt", coordinator.certificate()},
                                 {"coordinator.key", coordinator.key()},
                                 {"token", folder.coordinator_token()}};
@@ -190,7 +189,7 @@ Result<Texts> collect(const std::vector<KeptFile>& files) {
 
 Result<Texts> collect_nodes(const ClusterFolder& folder, const ClusterNodes& cluster) {
     auto files = files_of_nodes(folder, cluster);
-    files.push_back({kAuthority, folder.ca_certificate()});
+    files.push_back({file_name::kCaCertificate, folder.ca_certificate()});
     return collect(files);
 }
 
@@ -303,7 +302,8 @@ std::vector<std::string> keys_of_former_members(const Texts& stored, const Texts
             continue;
         }
         const auto pair = key.substr(0, key.rfind('.')) + ".key";
-        const auto look = look_at_certificate(certificate, "", members.at(kAuthority));
+        const auto look =
+            look_at_certificate(certificate, "", members.at(file_name::kCaCertificate));
         if (stored.contains(pair) && look && look->is_of_authority) {
             keys.insert(keys.end(), {key, pair});
         }
@@ -348,7 +348,8 @@ Result<bool> SecretStore::load_once(const KubernetesApi& api,
     TRY(const auto operators, files_of_operators(folder_, stored));
     TRY_VOID(place(stored, operators));
     auto node_texts = nodes ? nodes->texts : Texts();
-    if (nodes && !share_an_authority(node_texts[kAuthority], text_in(*authority, kAuthority))) {
+    if (nodes && !share_an_authority(node_texts[file_name::kCaCertificate],
+                                     text_in(*authority, file_name::kCaCertificate))) {
         // What another authority signed is worth nothing.
         std::erase_if(node_texts,
                       [](const auto& text) { return text.first != kReplicationPassword; });

@@ -10,6 +10,7 @@
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
+#include "common/cluster/file_name.hpp"
 #include "common/http/target.hpp"
 
 namespace ballast::coordinator {
@@ -121,7 +122,7 @@ Result<KubernetesApi> KubernetesApi::open(Place place) {
 net::awaitable<Result<Json::Value>> KubernetesApi::ask(KubernetesCall call) const {
     // Read at each use: kubelet changes both files while the pod runs.
     CO_TRY(const auto token, read_file(place_.account / "token", kSmallFile));
-    CO_TRY(auto context, tls::client_context({.ca = place_.account / "ca.crt"}));
+    CO_TRY(auto context, tls::client_context({.ca = place_.account / file_name::kCaCertificate}));
     const bool patches = call.verb == KubernetesVerb::patch;
     http::ClientRequest request{
         .method = method_of(call.verb).method,

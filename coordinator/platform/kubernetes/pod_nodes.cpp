@@ -127,8 +127,8 @@ class PodNodes final : public NodePlatform {
     Result<document::Kafka> brokers_of_chart() override {
         TRY(const auto mark, read_mark());
         TRY(const auto chart, run_here(api_.ask({.resource = kConfigMaps, .name = cluster_})));
-        TRY(auto files, parse_cluster_files(chart["data"]["cluster.yaml"].asString(),
-                                            chart["data"]["nodes.json"].asString(),
+        TRY(auto files, parse_cluster_files(chart["data"][file_name::kDocument].asString(),
+                                            chart["data"][file_name::kNodes].asString(),
                                             "ConfigMap " + cluster_, cluster_, &mark.files));
         return std::move(files.document.kafka);
     }

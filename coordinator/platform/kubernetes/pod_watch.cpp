@@ -273,7 +273,7 @@ net::awaitable<std::vector<std::string>> PodWatch::find_outdated(
         }
         const auto* const seen = find_node(coordinator.view(), node.name);
         const bool is_held = seen != nullptr && is_fresh(coordinator.view(), seen->heard) &&
-                             seen->state == "HELD" && !seen->on_hold;
+                             seen->state == node_state::kHeld && !seen->on_hold;
         const bool is_pending = pod->second["status"]["phase"] == "Pending";
         const bool has_old_template = is_outdated(set->second, pod->second);
         if (has_old_template && (is_pending || (is_held && !holds_pods()))) {

@@ -48,7 +48,7 @@ std::optional<ReleaseVerdict> judge_nodes(const ClusterView& view) {
             return ReleaseVerdict{ReleaseState::checking,
                                   "the coordinator is contacting the nodes"};
         }
-        if (is_heard && node.state == "HELD") {
+        if (is_heard && node.state == node_state::kHeld) {
             return ReleaseVerdict{ReleaseState::progressing,
                                   fmt::format("{} cannot start ({})", node.name, node.code) +
                                       fmt::format("\nnext: run `ballast node show {}`", node.name),

@@ -15,8 +15,6 @@ namespace net = boost::asio;
 
 namespace {
 
-constexpr const char* kReadableDocument = "cluster.yaml";
-
 // Empty unless the text is a cluster configuration with a literal secret.
 std::optional<std::string> masked_document(const std::string& text) {
     if (!text.starts_with("apiVersion: ballast/")) {
@@ -43,17 +41,17 @@ bool has_literal_secret(const Json::Value& value) {
 
 net::awaitable<Result<Json::Value>> seal_mark(KubernetesApi api, std::string cluster,
                                               Json::Value data) {
-    if (!data.isMember(kReadableDocument)) {
+    if (!data.isMember(file_name::kDocument)) {
         co_return data;
     }
-    const auto text = data[kReadableDocument].asString();
+    const auto text = data[file_name::kDocument].asString();
     data[kSealedDocument] = Json::Value();
     if (const auto masked = masked_document(text)) {
         CO_TRY(const auto key, co_await fetch_sealing_key(api, cluster));
         if (key.empty()) {
             co_return fail(ErrorKind::not_found, "the Secret " + cluster + "-nodes is missing");
         }
-        data[kReadableDocument] = *masked;
+        data[file_name::kDocument] = *masked;
         data[kSealedDocument] = seal_text(text, key);
     }
     co_return data;
@@ -65,8 +63,8 @@ net::awaitable<Result<Json::Value>> unseal_mark(KubernetesApi api, std::string c
         CO_TRY(const auto key, co_await fetch_sealing_key(api, cluster));
         const auto text = unseal_text(sealed, key);
         // After a rollback, an earlier release may have written only the readable key.
-        if (text && masked_document(*text) == data[kReadableDocument].asString()) {
-            data[kReadableDocument] = *text;
+        if (text && masked_document(*text) == data[file_name::kDocument].asString()) {
+            data[file_name::kDocument] = *text;
         }
     }
     co_return data;

@@ -71,7 +71,7 @@ struct Publication {
 // The chart mounts ca.crt of the brokers' own certificates at the same path in this pod.
 std::string read_ca(const ClusterFolder& folder, const std::string& given) {
     return read_file(given.empty() ? folder.ca_certificate()
-                                   : std::filesystem::path(given) / "ca.crt")
+                                   : std::filesystem::path(given) / file_name::kCaCertificate)
         .value_or("");
 }
 
@@ -158,7 +158,8 @@ net::awaitable<std::vector<Notice>> UserSecrets::publish(Inputs inputs, net::thr
         if (!secret) {
             co_return std::vector{not_written(secret.error())};
         }
-        published_cas_[name] = from_base64((*secret)["data"]["ca.crt"].asString()).value_or("");
+        published_cas_[name] =
+            from_base64((*secret)["data"][file_name::kCaCertificate].asString()).value_or("");
     }
     if (const auto now = SystemClock().steady(); now - checked_ > kCheckAgain) {
         checked_ = now;
@@ -169,7 +170,7 @@ net::awaitable<std::vector<Notice>> UserSecrets::publish(Inputs inputs, net::thr
     const auto& cluster = present.name;
     Files public_files;
     if (!wanted.ca_certificate.empty()) {
-        public_files["ca.crt"] = wanted.ca_certificate;
+        public_files[file_name::kCaCertificate] = wanted.ca_certificate;
     }
     auto first_failure = co_await write(kConfigMaps, cluster, cluster + "-ca-cert", public_files);
     for (const auto& [name, files] : wanted.secrets) {

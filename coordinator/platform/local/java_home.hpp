@@ -10,9 +10,7 @@
 
 namespace ballast {
 
-constexpr int kOldestJava = 11;        // Kafka 3.x brokers: 8 is deprecated since 3.0 (KIP-750)
 constexpr int kNewestProvenJava = 23;  // Kafka 3.9's own builds; 24 removed the security manager
-constexpr int kOldestJavaOfKafka4 = 17;
 constexpr int kNewestProvenJavaOfKafka4 = 25;
 
 struct Java {

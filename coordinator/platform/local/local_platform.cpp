@@ -121,7 +121,7 @@ class LocalPlatform final : public Platform {
     std::string known_;  // coordinator.json as it was read
 
     ClusterFolder cluster() const { return {folder_.parent_path()}; }
-    std::filesystem::path identity() const { return folder_ / "coordinator.json"; }
+    std::filesystem::path identity() const { return folder_ / file_name::kCoordinator; }
 
     // What the coordinator before this one left on another machine.
     Result<void> take_moved(Journal& journal) {

@@ -15,7 +15,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::string_view kMeta = "meta.properties";
+constexpr std::string_view kMeta = file_name::kMetaProperties;
 // Kafka: LogManager, LogDirFailureChannel, CheckpointFile and BrokerMetadataCheckpoint; each may
 // have left its ".tmp".
 constexpr std::array<std::string_view, 8> kFiles = {".lock",
@@ -40,7 +40,7 @@ constexpr std::array<std::string_view, 11> kPartitionFiles = {".log",
                                                               "leader-epoch-checkpoint"};
 // The metadata log also has snapshots, its node's vote, and the agent's record of a recovery.
 constexpr std::array<std::string_view, 4> kMetadataLogFiles = {
-    ".checkpoint", ".checkpoint.part", "quorum-state", "quorum-recovery.json"};
+    ".checkpoint", ".checkpoint.part", "quorum-state", file_name::kQuorumRecovery};
 
 bool is_kafkas_file(std::string_view name) {
     constexpr std::string_view kTemporary = ".tmp";

@@ -54,7 +54,8 @@ bool have_controllers_served(const ClusterFolder& folder, const document::Docume
             std::error_code ignored;
             const bool has_log = record && std::filesystem::exists(log, ignored) &&
                                  !kafka::is_metadata_log_empty(log).value_or(false);
-            const auto started = read_file(folder.node(node.name).config() / "server.properties");
+            const auto started =
+                read_file(folder.node(node.name).config() / file_name::kServerProperties);
             witnesses.push_back(
                 {.name = node.name,
                  .role = role,

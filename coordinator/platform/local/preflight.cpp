@@ -7,6 +7,7 @@
 #include "common/base/display_width.hpp"
 #include "common/base/memory_maps.hpp"
 #include "common/base/units.hpp"
+#include "common/cluster/limits.hpp"
 #include "common/cluster/ports.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/document/role_settings.hpp"

@@ -4,6 +4,7 @@
 #include "common/agent_api/at_once.hpp"
 #include "common/base/bytes.hpp"
 #include "common/base/json.hpp"
+#include "common/cluster/limits.hpp"
 #include "common/cluster/roles.hpp"
 #include "coordinator/plan/roll_plan.hpp"
 #include "coordinator/platform/hosts/joined_hosts.hpp"
@@ -46,7 +47,6 @@ Result<std::vector<PasswordSerials>> ask_password_serials(const AdminCluster& cl
 
 Result<ActionReport> take_password_step(const ActionContext& context,
                                         const Operation& /*operation*/, const Action& action) {
-    constexpr std::size_t kPasswordBytes = 32;
     const auto& folder = context.cluster.folder;
     TRY(const auto lock, lock_state(folder));
     TRY(const auto text, find_replication_password(folder));

@@ -92,7 +92,7 @@ Result<bool> stop_controller(const ActionContext& context, const std::string& na
     TRY(const auto nodes, choose_nodes(context.cluster.nodes, {name}));
     TRY(const auto report, std::move(agent_api::ask_nodes(context.cluster.agents, nodes).front()));
     if (!report.run_wanted()) {
-        return report.state == "STOPPED";
+        return report.state == node_state::kStopped;
     }
     auto command = agent_api::make_command(agent_api::Verb::stop, agent_api::kRecoveryReason);
     set_stop_purpose(command, agent_api::kForQuorumRecovery, report);

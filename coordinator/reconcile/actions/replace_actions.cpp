@@ -213,7 +213,7 @@ Result<ActionReport> await_broker(const ActionContext& context, const Operation&
     if (!report.run_wanted()) {
         return fail(ErrorKind::io, "the node was stopped by another command");
     }
-    if (report.state == "HELD") {
+    if (report.state == node_state::kHeld) {
         return fail(ErrorKind::io, fmt::format("HELD ({}): {}; see `ballast node show {}`",
                                                report.code, report.reason, node.name));
     }

@@ -31,7 +31,7 @@ std::vector<std::string> names_of_serving_brokers(const GateParts& parts) {
     std::vector<std::string> names;
     if (const auto view = parts.view(); view && parts.agent) {
         for (const auto* const broker : nodes_of(*view, Role::kafka)) {
-            if (is_fresh(*view, broker->heard) && broker->state == "SERVING") {
+            if (is_fresh(*view, broker->heard) && broker->state == node_state::kServing) {
                 names.push_back(broker->name);
             }
         }

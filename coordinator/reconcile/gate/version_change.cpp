@@ -64,7 +64,8 @@ net::awaitable<bool> is_finalized_on_disks(GateParts& parts, document::Document 
 std::vector<NodeView> copy_of_serving_brokers(const GateParts& parts) {
     auto brokers = copy_of_nodes(parts).nodes;
     std::erase_if(brokers, [](const NodeView& node) {
-        return node.role != ballast::Role::kafka || !node.heard || node.state != "SERVING";
+        return node.role != ballast::Role::kafka || !node.heard ||
+               node.state != node_state::kServing;
     });
     return brokers;
 }
