@@ -4,13 +4,12 @@ ballast_library(base
     base/setting_value.cpp base/program_checksum.cpp
     base/version.cpp cluster/cluster_nodes.cpp cluster/metadata_from.cpp cluster/node_identity.cpp
     cluster/partition_name.cpp cluster/plugins.cpp net/address.cpp net/listener.cpp cluster/deployment.cpp
+    cluster/version_floor.cpp
     cluster/desired_state.cpp cluster/replication_password.cpp
   FAST base/base64.cpp base/bytes.cpp base/json.cpp base/json_write.cpp base/text.cpp base/utf8.cpp
-  DEPS jsoncpp_lib OpenSSL::Crypto)
+  DEPS jsoncpp_lib OpenSSL::Crypto Boost::headers)
 set_source_files_properties(base/version.cpp PROPERTIES
   COMPILE_DEFINITIONS BALLAST_VERSION="${PROJECT_VERSION}")
-# It has a constant with the same name as one in properties.cpp.
-set_source_files_properties(base/display_width.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 add_custom_target(ballast_find_commit
   COMMAND ${CMAKE_COMMAND} -D SOURCES=${PROJECT_SOURCE_DIR} -D VERSION=${PROJECT_VERSION}
     -D OUTPUT=${CMAKE_CURRENT_BINARY_DIR}/build_version.hpp -P ${CMAKE_CURRENT_SOURCE_DIR}/cmake/Commit.cmake

@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iomanip>
+#include <sstream>
 
 #include "common/base/text.hpp"
 #include "common/cluster/replication_password.hpp"
@@ -56,12 +58,7 @@ class ListenerKeys {
 };
 
 std::string in_quotes(std::string_view text) {
-    std::string out = "\"";
-    for (const char c : text) {
-        out += c == '"' || c == '\\' ? "\\" : "";
-        out += c;
-    }
-    return out + "\"";
+    return (std::ostringstream() << std::quoted(text)).str();
 }
 
 // An empty element between two ';' would stop the broker's authorizer.

@@ -7,11 +7,11 @@
 
 #include <algorithm>
 #include <cstring>
-#include <filesystem>
 #include <string>
 
 #include "common/base/files.hpp"
 #include "common/base/text.hpp"
+#include "common/net/listener.hpp"
 
 namespace ballast::agent {
 namespace {
@@ -73,27 +73,6 @@ std::vector<std::string_view> fields_of(std::string_view line) {
     return fields;
 }
 
-std::optional<pid_t> find_process_with(const std::string& link) {
-    namespace fs = std::filesystem;
-    std::error_code error;
-    auto process = fs::directory_iterator("/proc", error);
-    for (; !error && process != fs::directory_iterator(); process.increment(error)) {
-        const auto pid = parse_integer(process->path().filename().string());
-        if (!pid) {
-            continue;
-        }
-        std::error_code gone;  // it ended meanwhile, or is another user's
-        auto fd = fs::directory_iterator(process->path() / "fd", gone);
-        for (; !gone && fd != fs::directory_iterator(); fd.increment(gone)) {
-            std::error_code ignored;
-            if (fs::read_symlink(fd->path(), ignored) == link) {
-                return static_cast<pid_t>(*pid);
-            }
-        }
-    }
-    return std::nullopt;
-}
-
 }  // namespace
 
 std::optional<SocketAddress> parse_socket_address(const char* address, std::uint16_t port) {
@@ -144,7 +123,7 @@ std::optional<pid_t> find_socket_owner(const SocketAddress& address) {
             continue;
         }
         for (const auto inode : sockets_at(*table, address)) {
-            if (const auto pid = find_process_with(fmt::format("socket:[{}]", inode))) {
+            if (const auto pid = process_with_socket(inode)) {
                 return pid;
             }
         }

@@ -1,13 +1,14 @@
 #include "agent/jmx/rmi_stub.hpp"
 
 #include <fmt/format.h>
-#include <openssl/evp.h>
 
 #include <algorithm>
 #include <span>
 #include <utility>
 
 #include "agent/jmx/java_reader.hpp"
+#include "common/base/base64.hpp"
+#include "common/base/bytes.hpp"
 
 namespace ballast::agent::jmx {
 namespace {
@@ -30,13 +31,7 @@ class BlockReader {
         bytes_.remove_prefix(size);
         return taken;
     }
-    std::uint64_t number(std::size_t width) {
-        std::uint64_t value = 0;
-        for (const char byte : take(width)) {
-            value = value << 8U | static_cast<unsigned char>(byte);
-        }
-        return value;
-    }
+    std::uint64_t number(std::size_t width) { return from_big_endian(take(width)); }
     std::string_view utf() { return take(number(2)); }
     bool whole() const { return whole_; }
 
@@ -69,20 +64,11 @@ External external_form(const JavaGraph& graph, std::span<const Slot> written) {
 
 Result<std::string> decode_base64(std::string_view text) {
     constexpr std::size_t kLongest = std::size_t{64} << 10U;
-    const auto padding = static_cast<std::size_t>(text.ends_with("==")  ? 2
-                                                  : text.ends_with('=') ? 1
-                                                                        : 0);
-    std::string bytes(text.size() / 4 * 3, '\0');
-    if (text.empty() || text.size() % 4 != 0 || text.size() > kLongest ||
-        // OpenSSL skips white space.
-        std::ranges::any_of(text, [](char c) { return static_cast<signed char>(c) <= ' '; }) ||
-        EVP_DecodeBlock(reinterpret_cast<unsigned char*>(bytes.data()),
-                        reinterpret_cast<const unsigned char*>(text.data()),
-                        static_cast<int>(text.size())) != static_cast<int>(bytes.size())) {
+    auto bytes = text.empty() || text.size() > kLongest ? std::nullopt : from_base64(text);
+    if (!bytes) {
         return no_stub("the end of the URL is not valid base64");
     }
-    bytes.resize(bytes.size() - padding);
-    return bytes;
+    return *std::move(bytes);
 }
 
 }  // namespace

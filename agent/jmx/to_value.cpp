@@ -7,6 +7,9 @@
 #include <string>
 #include <utility>
 
+#include "common/base/bytes.hpp"
+#include "common/base/utf8.hpp"
+
 namespace ballast::agent::jmx {
 namespace {
 
@@ -15,11 +18,7 @@ constexpr std::size_t kMostValues = 100'000;
 constexpr std::size_t kLargestNumber = 128;  // bytes of a BigInteger
 
 std::int64_t big_endian(std::string_view bytes) {
-    std::uint64_t bits = 0;
-    for (const char byte : bytes) {
-        bits = bits << 8U | static_cast<unsigned char>(byte);
-    }
-    return std::bit_cast<std::int64_t>(bits);
+    return std::bit_cast<std::int64_t>(from_big_endian(bytes));
 }
 
 // A BigInteger: its sign, and its magnitude as decimal digits.
@@ -134,16 +133,8 @@ class Converter {
     static Value character(std::uint16_t unit) {
         // Alone it is a character unless it is half of a surrogate pair.
         std::string text;
-        const bool printable = unit >= 0x20 && (unit < 0xD800 || unit > 0xDFFF);
-        if (printable && unit < 0x80) {
-            text += static_cast<char>(unit);
-        } else if (printable && unit < 0x800) {
-            text += static_cast<char>(0xC0 | (unit >> 6U));
-            text += static_cast<char>(0x80 | (unit & 0x3FU));
-        } else if (printable) {
-            text += static_cast<char>(0xE0 | (unit >> 12U));
-            text += static_cast<char>(0x80 | ((unit >> 6U) & 0x3FU));
-            text += static_cast<char>(0x80 | (unit & 0x3FU));
+        if (unit >= 0x20 && (unit < 0xD800 || unit > 0xDFFF)) {
+            append_utf8(text, unit);
         }
         return {Other{.class_name = "java.lang.Character", .text = std::move(text)}};
     }

@@ -27,25 +27,6 @@ bool fits(std::string_view text, std::string_view pattern) {
     return true;
 }
 
-int digits(std::string_view text, std::size_t at, std::size_t count) {
-    int value = 0;
-    for (const char c : text.substr(at, count)) {
-        value = value * 10 + (c - '0');
-    }
-    return value;
-}
-
-// The time that `line` starts with, in our pattern; the line fits it.
-std::optional<WallTime> head_time(std::string_view line) {
-    const auto offset = line.substr(kTimePattern.size(), kOffsetSize);
-    const auto time = parse_log_time(std::string(line.substr(0, kTimePattern.size())) + "Z");
-    if (!time || digits(offset, 1, 2) > 18 || digits(offset, 3, 2) > 59) {
-        return std::nullopt;
-    }
-    const auto east = std::chrono::minutes(digits(offset, 1, 2) * 60 + digits(offset, 3, 2));
-    return offset.front() == '-' ? *time + east : *time - east;
-}
-
 bool is_word(char c) {
     return is_digit(c) || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' || c == '$';
 }
@@ -88,13 +69,8 @@ bool is_unified_log(std::string_view line) {
 }  // namespace
 
 std::optional<WallTime> parse_log_time(std::string_view text) {
-    constexpr int kFirstYear = 1970;
-    constexpr int kLastYear = 2261;
-    if (!fits(text, "dddd-") || digits(text, 0, 4) < kFirstYear || digits(text, 0, 4) > kLastYear) {
-        return std::nullopt;
-    }
     const auto time = parse_rfc3339(text);
-    return time ? std::optional(*time) : std::nullopt;
+    return time && text.substr(0, 4) >= "1970" ? std::optional(*time) : std::nullopt;
 }
 
 std::optional<LogEntry> parse_head(std::string_view line) {
@@ -110,7 +86,7 @@ std::optional<LogEntry> parse_head(std::string_view line) {
         return std::nullopt;
     }
     const auto level = parse_log_level(rest.substr(0, level_end));
-    const auto time = head_time(line);
+    const auto time = parse_log_time(line.substr(0, after_time));
     const auto logger_on = skip_blanks(rest.substr(level_end));
     // With an empty message the line may have lost its last blank.
     const auto separator = logger_on.ends_with(" -") && !logger_on.contains(" - ")

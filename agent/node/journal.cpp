@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "common/agent_api/stop_purpose.hpp"
 #include "common/base/bytes.hpp"
 #include "common/base/json.hpp"
 
@@ -259,6 +260,22 @@ Result<Journal> parse_journal(std::string_view text) {
     return read_journal(root);
 }
 
+// Up to 0.3.0, only the reason of a stop told its purpose. The next write stores the result, so
+// that an agent also starts on a full disk.
+void migrate_journal(Journal& journal) {
+    constexpr std::string_view kMaintenance = "maintenance of host ";
+    auto& intent = journal.intent;
+    if (intent.stopped_for) {
+        return;
+    }
+    if (const auto at = intent.reason.rfind(kMaintenance); at != std::string::npos) {
+        intent.stopped_for =
+            agent_api::for_maintenance(intent.reason.substr(at + kMaintenance.size()));
+    } else if (intent.reason.contains("the controller quorum is being recovered")) {
+        intent.stopped_for = agent_api::kForQuorumRecovery;
+    }
+}
+
 }  // namespace
 
 const CommandRecord* Journal::find_command(std::string_view id) const {
@@ -286,6 +303,7 @@ Result<Journal> load_journal(const std::filesystem::path& file) {
         error.code = "JOURNAL_DAMAGED";
         return std::unexpected(std::move(error));
     }
+    migrate_journal(*journal);
     return journal;
 }
 

@@ -22,7 +22,7 @@ struct Intent {
     std::string reason;                               // the words of the one who stopped it
     std::string by;                                   // certificate name
     std::optional<std::chrono::seconds> force_after;  // of the stop: the time to KILL
-    // As in the command. It has no value for a stop that 0.3.0 has requested or stored.
+    // As in the command. If it has no value or is empty, a person has stopped the node.
     std::optional<std::string> stopped_for = {};
 
     bool operator==(const Intent&) const = default;

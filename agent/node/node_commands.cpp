@@ -43,7 +43,7 @@ void Node::record(const Command& command, const std::string& by) {
                                .reason = command.reason,
                                .by = by,
                                .force_after = command.force_after,
-                               .stopped_for = command.stopped_for};
+                               .stopped_for = command.stopped_for.value_or("")};
             break;
         case Verb::restart:
         case Verb::shutdown:

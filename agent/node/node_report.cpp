@@ -4,7 +4,6 @@
 #include <unistd.h>
 
 #include "agent/node/node.hpp"
-#include "common/agent_api/old_versions.hpp"
 #include "common/agent_api/stop_purpose.hpp"
 
 namespace ballast::agent {
@@ -38,8 +37,7 @@ NodeReport Node::report() const {
                       .heap_bytes = heap_bytes_,
                       .config_revision = revision_,
                       .epoch = journal_.epoch};
-    report.stopped_for =
-        journal_.intent.stopped_for.value_or(agent_api::purpose_in_reason(journal_.intent.reason));
+    report.stopped_for = journal_.intent.stopped_for.value_or("");
     if (const auto host = agent_api::host_in_maintenance(*report.stopped_for);
         !host.empty() && state_ == State::stopped) {
         report.next_step = "ballast maintenance end " + host;

@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "common/base/base64.hpp"
+#include "common/base/bytes.hpp"
 #include "common/base/text.hpp"
 
 namespace ballast::agent {
@@ -20,11 +21,7 @@ class Reader {
     explicit Reader(std::string_view bytes) : left_(bytes) {}
 
     std::uint32_t number(std::size_t size) {
-        std::uint32_t value = 0;
-        for (const char c : take(size)) {
-            value = (value << 8U) | static_cast<unsigned char>(c);
-        }
-        return value;
+        return static_cast<std::uint32_t>(from_big_endian(take(size)));
     }
     std::string_view take(std::size_t size) {
         is_whole_ = is_whole_ && size <= left_.size();

@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "common/base/bytes.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::agent {
 namespace {
@@ -224,9 +225,7 @@ Result<std::filesystem::path> stage_binary(const std::filesystem::path& source,
                                            const std::filesystem::path& folder,
                                            const std::filesystem::path& in_use, FileCalls& calls) {
     constexpr std::string_view kDigits = "0123456789abcdef";
-    std::string sum(sha256);
-    std::ranges::transform(sum, sum.begin(),
-                           [](char c) { return c >= 'A' && c <= 'F' ? char(c + 'a' - 'A') : c; });
+    const auto sum = to_lower(sha256);
     if (sum.size() != 64 || sum.find_first_not_of(kDigits) != std::string::npos) {
         return fail(ErrorKind::invalid, "a SHA-256 checksum must have 64 hexadecimal digits",
                     "WRONG_SHA256");

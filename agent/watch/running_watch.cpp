@@ -12,7 +12,6 @@
 #include "agent/facts/log_dir.hpp"
 #include "agent/node/accepted_document.hpp"
 #include "agent/node/metadata_volume.hpp"
-#include "agent/process/oom_score.hpp"
 #include "agent/recovery/conditions.hpp"
 #include "agent/start/start_sequence.hpp"
 #include "common/base/memory_maps.hpp"
@@ -210,9 +209,6 @@ RunningWatch::~RunningWatch() {
 }
 
 void RunningWatch::start(pid_t jvm) {
-    if (jvm != 0) {
-        correct_oom_score(jvm);
-    }
     state_->facts.pid = jvm;
     state_->facts.dirs.clear();  // of before a repair, perhaps
     state_->process = {};

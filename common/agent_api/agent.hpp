@@ -63,7 +63,7 @@ boost::asio::awaitable<Result<std::string>> relay(Agent& agent, std::string fram
 boost::asio::awaitable<Result<void>> tell_peers(Agent& agent, Peers peers,
                                                 std::chrono::milliseconds limit);
 
-// As read_desired_state() and store_desired_state(). Errors also: not_found, from an older agent.
+// As read_desired_state() and store_desired_state().
 boost::asio::awaitable<Result<DesiredState>> ask_desired_state(Agent& agent,
                                                                std::chrono::milliseconds limit);
 boost::asio::awaitable<Result<void>> tell_desired_state(Agent& agent, DesiredState state,

@@ -1,8 +1,8 @@
 #include "common/agent_api/client_errors.hpp"
 
 #include <algorithm>
-#include <charconv>
 
+#include "common/base/bytes.hpp"
 #include "common/base/text.hpp"
 #include "common/base/utf8.hpp"
 
@@ -25,23 +25,6 @@ std::string take_bean_value(std::string_view& rest) {
     }
     rest.remove_prefix(std::min(rest.size(), at + (is_quoted ? 2 : 1)));
     return value;
-}
-
-// Kafka percent-encodes the names of users, but not client IDs.
-std::string decode_user_tag(std::string_view tag) {
-    std::string user;
-    for (std::size_t at = 0; at < tag.size(); ++at) {
-        const auto digits = tag.substr(at + 1, 2);
-        unsigned char byte = 0;
-        if (tag[at] == '%' && digits.size() == 2 &&
-            std::from_chars(digits.begin(), digits.end(), byte, 16).ptr == digits.end()) {
-            user += static_cast<char>(byte);
-            at += 2;
-        } else {
-            user += tag[at];
-        }
-    }
-    return user;
 }
 
 // Returns the text before `end`, and leaves what follows it in `rest`.
@@ -97,18 +80,16 @@ ClientName client_of_bean(std::string_view bean) {
         rest.remove_prefix(equals + 1);
         auto value = take_bean_value(rest);
         if (key == "user") {
-            name.user = decode_user_tag(value);
+            // Kafka percent-encodes the names of users, but not client IDs.
+            name.user = percent_decoded(value).value_or(value);
         } else if (key == "client-id") {
             name.client_id = std::move(value);
         }
     }
     // A client chooses its ID, which may have 32 KiB. The cut leaves whole UTF-8 characters.
     for (auto* const text : {&name.user, &name.client_id}) {
-        if (auto end = kLongestName; text->size() > end) {
-            while (end > 0 && (static_cast<unsigned char>((*text)[end]) & 0xC0U) == 0x80U) {
-                --end;
-            }
-            *text = text->substr(0, end) + "...";
+        if (text->size() > kLongestName) {
+            *text = std::string(utf8_prefix(*text, kLongestName)) + "...";
         }
     }
     return name;

@@ -137,8 +137,8 @@ struct Versions {
     std::string agent;
     std::string program;  // of Kafka or ZooKeeper
     std::string java;
-    std::optional<std::uint32_t> init_protocol;    // that the running ballast-init speaks
-    std::optional<std::string> agent_sha256 = {};  // An older agent does not report it.
+    std::optional<std::uint32_t> init_protocol;  // that the running ballast-init speaks
+    std::optional<std::string> agent_sha256 = {};
 };
 
 struct Symptoms;
@@ -180,15 +180,13 @@ struct NodeReport {
     std::optional<CanaryFigures> canary;  // none: it is off
     // Of a broker that serves: it knows the cluster's topics, so that clients get them from it.
     std::optional<bool> topics_known;
-    // The node has served before; empty: an older agent does not say.
+    // The node has served before.
     std::optional<bool> born;
     std::optional<bool> never_served;  // as in its identity; empty: false
-    // The agent applies jvm.home, logging.format and metrics at each start of the JVM.
+    // These four are always true. A coordinator of 0.4.0 refuses some changes without them.
     std::optional<bool> reloads_settings;
-    std::optional<bool> knows_pools = {};  // An older agent cannot read kafka.pools.
-    // An older agent sets a replica aside without its entries in Kafka's checkpoint files.
+    std::optional<bool> knows_pools = {};
     std::optional<bool> clears_checkpoints = {};
-    // An older agent cannot read tls.sharedListenerSettings or listener.name.controller.*.
     std::optional<bool> shares_listener_settings = {};
     // What would hold the next start; none: it would start, as far as this machine shows.
     std::optional<Finding> next_start;
@@ -196,20 +194,20 @@ struct NodeReport {
     std::optional<std::string> metadata_from;  // of Kafka's last start, as MetadataFrom names it
     std::optional<std::string> controllers;    // that it knows: KafkaQuorum::controller_addresses()
 
-    // These describe the stored desired state and coordinator placement. Older agents omit them.
+    // These describe the stored desired state and coordinator placement.
     std::optional<int> generation;
     std::optional<std::string> desired_revision;
     std::optional<std::string> placement;
     std::optional<std::string> fenced_coordinator;  // the address of one that called recently
-    // The SHA-256 of its record of drains, or empty if it has none. Older agents have no value.
+    // The SHA-256 of its record of drains, or empty if it has none.
     std::optional<std::string> drains_digest;
     std::optional<bool> drained;             // That record names this broker.
     std::optional<bool> metadata_log_empty;  // It has no value if that is not known.
     // Where the latest recovery of the KRaft quorum that this node knows of began.
     std::optional<std::int64_t> recovery_epoch;
     std::optional<std::int64_t> recovery_offset;
-    std::shared_ptr<const Symptoms> symptoms = {};  // An older agent has none.
-    // An older agent does not report it, so read it with stop_purpose().
+    std::shared_ptr<const Symptoms> symptoms = {};
+    // Read it with stop_purpose().
     std::optional<std::string> stopped_for = {};
 
     bool run_wanted() const { return intent != "stopped"; }

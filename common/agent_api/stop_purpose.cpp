@@ -1,9 +1,5 @@
 #include "common/agent_api/stop_purpose.hpp"
 
-#include <utility>
-
-#include "common/agent_api/old_versions.hpp"
-
 namespace ballast::agent_api {
 namespace {
 
@@ -25,13 +21,7 @@ std::string host_in_maintenance(std::string_view purpose) {
 }
 
 std::string stop_purpose(const NodeReport& report) {
-    return report.run_wanted() ? "" : report.stopped_for.value_or(purpose_in_reason(report.reason));
-}
-
-void set_stop_purpose(Command& stop, std::string purpose, const NodeReport& report) {
-    if (report.stopped_for) {
-        stop.stopped_for = std::move(purpose);
-    }
+    return report.run_wanted() ? "" : report.stopped_for.value_or("");
 }
 
 }  // namespace ballast::agent_api

@@ -20,7 +20,4 @@ std::string host_in_maintenance(std::string_view purpose);
 // It is empty if the node should run, or if a person or self-healing has stopped it.
 std::string stop_purpose(const NodeReport& report);
 
-// Does nothing for an older agent, which would refuse the command.
-void set_stop_purpose(Command& stop, std::string purpose, const NodeReport& report);
-
 }  // namespace ballast::agent_api

@@ -75,7 +75,7 @@ struct Symptoms {
     // How long the broker itself has recently taken for a Produce request, without replication.
     std::optional<double> produce_ms = {};
     std::optional<WallTime> jvm_started = {};
-    std::optional<ControllerPorts> controller_ports = {};  // An older agent has none.
+    std::optional<ControllerPorts> controller_ports = {};
     std::optional<ClientErrors> clients = {};  // A serving broker has them, once they were read.
     bool completes_writes = false;  // Produce requests have ended quickly in the last seconds.
 };

@@ -4,10 +4,19 @@
 #include <openssl/rand.h>
 
 #include <array>
+#include <charconv>
 #include <stdexcept>
 #include <string>
 
 namespace ballast {
+
+std::uint64_t from_big_endian(std::string_view bytes) {
+    std::uint64_t number = 0;
+    for (const char byte : bytes) {
+        number = number << 8U | static_cast<unsigned char>(byte);
+    }
+    return number;
+}
 
 std::string to_hex(std::string_view bytes) {
     constexpr std::string_view kDigits = "0123456789abcdef";
@@ -19,6 +28,20 @@ std::string to_hex(std::string_view bytes) {
         out += kDigits[byte & 0xFU];
     }
     return out;
+}
+
+std::optional<std::string> percent_decoded(std::string_view text) {
+    std::string out;
+    for (auto at = text.find('%'); at != std::string_view::npos; at = text.find('%')) {
+        const auto digits = text.substr(at + 1, 2);
+        unsigned char byte = 0;
+        if (std::from_chars(digits.begin(), digits.end(), byte, 16).ptr - digits.begin() != 2) {
+            return std::nullopt;
+        }
+        out.append(text.substr(0, at)).push_back(static_cast<char>(byte));
+        text.remove_prefix(at + 3);
+    }
+    return out.append(text);
 }
 
 std::string sha256(std::string_view bytes) {

@@ -2,12 +2,18 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
 namespace ballast {
 
+// The number in at most 8 bytes, of which the first is the most significant.
+std::uint64_t from_big_endian(std::string_view bytes);
 std::string to_hex(std::string_view bytes);
+// Decodes %XX. The result is empty if a '%' is not followed by two hexadecimal digits.
+std::optional<std::string> percent_decoded(std::string_view text);
 std::string sha256(std::string_view bytes);
 // Lower-case hexadecimal, 64 characters.
 std::string sha256_hex(std::string_view bytes);

@@ -27,6 +27,8 @@ class SystemClock final : public Clock {
     WallTime wall() const override;
 };
 
+// `pattern` is that of strftime(3), with English names and a result of less than 64 bytes.
+std::string format_utc(WallTime time, const char* pattern);
 // "2026-01-31T09:00:00Z" (RFC 3339, UTC); with `millis` "2026-01-31T09:00:00.123Z".
 std::string to_rfc3339(WallTime time, bool millis = false);
 // Takes what to_rfc3339 makes, with an optional fraction of 1-9 digits, in the years 1678 to 2261.

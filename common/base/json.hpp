@@ -5,8 +5,10 @@
 #include <json/forwards.h>
 
 #include <cstdint>
+#include <initializer_list>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "common/base/result.hpp"
@@ -53,6 +55,7 @@ class JsonView {
     std::unexpected<Error> bad(const char* key, std::string_view wanted) const;
 };
 
+Json::Value json_object(std::initializer_list<std::pair<const char*, Json::Value>> members);
 Json::Value text_array(const std::vector<std::string>& values);
 
 }  // namespace ballast

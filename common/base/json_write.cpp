@@ -16,6 +16,14 @@ std::string to_json(const Json::Value& value, bool pretty) {
     return text;
 }
 
+Json::Value json_object(std::initializer_list<std::pair<const char*, Json::Value>> members) {
+    Json::Value object(Json::objectValue);
+    for (const auto& [name, value] : members) {
+        object[name] = value;
+    }
+    return object;
+}
+
 Json::Value text_array(const std::vector<std::string>& values) {
     Json::Value out(Json::arrayValue);
     for (const auto& value : values) {

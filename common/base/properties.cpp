@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include <array>
+#include <charconv>
 #include <cstdint>
 #include <optional>
 
@@ -11,52 +11,10 @@
 namespace ballast {
 namespace {
 
-constexpr char32_t kReplacement = 0xFFFD;
-
-// Takes the next code point off the front; a byte that is no UTF-8 gives U+FFFD.
-char32_t take_code_point(std::string_view& text) {
-    const auto lead = static_cast<unsigned char>(text.front());
-    const std::size_t length = lead < 0x80    ? 1
-                               : lead >= 0xF0 ? 4
-                               : lead >= 0xE0 ? 3
-                               : lead >= 0xC2 ? 2
-                                              : 0;
-    if (length == 0 || text.size() < length) {
-        text.remove_prefix(1);
-        return kReplacement;
-    }
-    char32_t point = length == 1 ? lead : lead & (0xFFU >> (length + 1));
-    for (std::size_t i = 1; i < length; ++i) {
-        const auto next = static_cast<unsigned char>(text[i]);
-        if ((next & 0xC0U) != 0x80) {
-            text.remove_prefix(1);
-            return kReplacement;
-        }
-        point = (point << 6U) | (next & 0x3FU);
-    }
-    text.remove_prefix(length);
-    constexpr std::array<char32_t, 5> kLeast{0, 0, 0x80, 0x800, 0x10000};  // no longer form
-    const bool surrogate = point >= 0xD800 && point <= 0xDFFF;
-    return surrogate || point > 0x10FFFF || point < kLeast[length] ? kReplacement : point;
-}
-
-// \uXXXX, as a surrogate pair above the basic plane.
-void append_unicode(std::string& out, char32_t point) {
-    const auto unit = [&](std::uint32_t value) { out += fmt::format("\\u{:04X}", value); };
-    if (point < 0x10000) {
-        unit(static_cast<std::uint32_t>(point));
-        return;
-    }
-    const auto offset = static_cast<std::uint32_t>(point) - 0x10000U;
-    unit(0xD800U + (offset >> 10U));
-    unit(0xDC00U + (offset & 0x3FFU));
-}
-
 std::string escape(std::string_view text, bool is_key) {
     std::string out;
     bool leading = true;
-    while (!text.empty()) {
-        const char32_t point = take_code_point(text);
+    for (const char16_t point : to_utf16(text)) {
         switch (point) {
             case '\n':
                 out += "\\n";
@@ -87,7 +45,7 @@ std::string escape(std::string_view text, bool is_key) {
                 if (point >= 0x20 && point < 0x7F) {
                     out += static_cast<char>(point);
                 } else {
-                    append_unicode(out, point);
+                    out += fmt::format("\\u{:04X}", static_cast<unsigned>(point));
                 }
         }
         leading = false;
@@ -133,21 +91,17 @@ std::optional<std::string> take_logical_line(std::string_view& text) {
     return std::nullopt;
 }
 
-// The code unit of \uXXXX at the front, where there is one.
-std::optional<char32_t> unicode_unit(std::string_view text) {
-    if (text.size() < 6 || text[0] != '\\' || text[1] != 'u') {
-        return std::nullopt;
-    }
-    char32_t value = 0;
-    for (const char c : text.substr(2, 4)) {
-        const auto digit = std::string_view("0123456789abcdef")
-                               .find(c >= 'A' && c <= 'F' ? static_cast<char>(c + 32) : c);
-        if (digit == std::string_view::npos) {
-            return std::nullopt;
+// Removes the escapes of the form \uXXXX at the front, and returns their code units.
+std::u16string take_unicode_escapes(std::string_view& text) {
+    std::u16string units;
+    for (; text.size() >= 6 && text.starts_with("\\u"); text.remove_prefix(6)) {
+        std::uint16_t unit = 0;
+        if (std::from_chars(text.data() + 2, text.data() + 6, unit, 16).ptr != text.data() + 6) {
+            break;
         }
-        value = value * 16 + static_cast<char32_t>(digit);
+        units += static_cast<char16_t>(unit);
     }
-    return value;
+    return units;
 }
 
 std::string unescape(std::string_view text) {
@@ -158,16 +112,8 @@ std::string unescape(std::string_view text) {
             text.remove_prefix(1);
             continue;
         }
-        if (const auto unit = unicode_unit(text)) {
-            text.remove_prefix(6);
-            const auto low = unicode_unit(text);
-            const bool is_high = *unit >= 0xD800 && *unit <= 0xDBFF;
-            if (is_high && low && *low >= 0xDC00 && *low <= 0xDFFF) {
-                append_utf8(out, 0x10000 + ((*unit - 0xD800) << 10U) + (*low - 0xDC00));
-                text.remove_prefix(6);
-            } else {
-                append_utf8(out, *unit >= 0xD800 && *unit <= 0xDFFF ? kReplacement : *unit);
-            }
+        if (const auto units = take_unicode_escapes(text); !units.empty()) {
+            out += from_utf16(units);
             continue;
         }
         constexpr std::string_view kLetters = "ntrf";

@@ -48,10 +48,6 @@ Advice advice_for(Remedy wanted) {
                 "a joined host renews it automatically, so check `ballast hosts`; any other host "
                 "needs a new host bundle",
                 "run `ballast roll` to load the certificate that the coordinator has renewed"};
-        case Remedy::upgrade_agents:
-            return {"run `ballast agent upgrade`",
-                    "upgrade Ballast on the hosts and run `ballast agent upgrade`",
-                    "upgrade the image with `helm upgrade`"};
     }
     std::unreachable();
 }

@@ -18,7 +18,6 @@ enum class Remedy : std::uint8_t {
     choose_java,
     choose_kafka,
     renew_certificate,
-    upgrade_agents,
 };
 
 // Returns a clause without a capital letter or a full stop.

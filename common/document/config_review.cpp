@@ -45,6 +45,7 @@ class Review {
           accepted_(accepted == nullptr ? nullptr : &of(*accepted)),
           keys_(role, document.kafka.version),
           lists_plug_ins_(role == Role::kafka && !document.kafka.plugins.empty()),
+          is_newer_(!document.kafka.version.starts_with(keys_.minor() + ".")),
           refused_(refused),
           warnings_(warnings) {}
 
@@ -71,6 +72,7 @@ class Review {
     const Config* accepted_;
     ConfigKeys keys_;
     bool lists_plug_ins_;
+    bool is_newer_;  // than the tables. About half of a release's new keys resemble older ones.
     std::optional<bool> has_plug_in_;  // looked for when it matters first
     Findings& refused_;
     Findings& warnings_;
@@ -147,7 +149,8 @@ class Review {
 
     void look_at_unknown(const std::string& key) {
         const auto near = keys_.nearest_to(key);
-        if (const auto meant = keys_.misspelled(key, role_ != Role::kafka || has_plug_in())) {
+        const bool may_be_foreign = role_ != Role::kafka || is_newer_ || has_plug_in();
+        if (const auto meant = keys_.misspelled(key, may_be_foreign)) {
             refuse(key, fmt::format("{} has no such key and ignores it", program()),
                    fmt::format("did you mean {}?", *meant), stands(key));
             return;

@@ -80,18 +80,6 @@ Kafka with_shared_listener_settings(const Document& document) {
     return kafka;
 }
 
-bool needs_listener_pairs(const Document& from, const Document& to) {
-    auto halfway = to;
-    halfway.security.replication_moves =
-        from.security.replication_tls != to.security.replication_tls;
-    const auto is_of_controller = [prefix = listener_key_prefix("controller")](const auto& entry) {
-        return entry.first.starts_with(prefix);
-    };
-    return to.security.shares_listener_settings ||
-           (halfway.security.replication_moves && needs_shared_listener_settings(halfway)) ||
-           (!has_zookeeper(to) && std::ranges::any_of(to.kafka.config, is_of_controller));
-}
-
 bool is_own_controller_key(std::string_view key, std::string_view listener) {
     constexpr std::array<std::string_view, 5> kOwn{"sasl.", "plain.", "ssl.keystore.",
                                                    "ssl.truststore.", "ssl.key.password"};

@@ -24,9 +24,6 @@ std::string written_listener_key(const Kafka& kafka, const std::string& key);
 // Returns the document's `kafka` with those settings under the names of the open listeners.
 Kafka with_shared_listener_settings(const Document& document);
 
-// Whether an agent of 0.3.0 would refuse the document, or a step on the way to it.
-bool needs_listener_pairs(const Document& from, const Document& to);
-
 // Whether Ballast sets this key of kafka.config for the controller listener with this name.
 bool is_own_controller_key(std::string_view key, std::string_view listener);
 

@@ -71,7 +71,7 @@ std::optional<VaultPlace> vault_place(const std::string& value, std::string_view
 std::optional<VaultAddress> parse_vault_address(std::string_view url) {
     constexpr std::string_view kTls = "https://";
     constexpr std::string_view kClear = "http://";
-    VaultAddress found{.tls = url.starts_with(kTls)};
+    const VaultAddress found{.tls = url.starts_with(kTls)};
     if (!found.tls && !url.starts_with(kClear)) {
         return std::nullopt;
     }
@@ -79,23 +79,11 @@ std::optional<VaultAddress> parse_vault_address(std::string_view url) {
     if (url.ends_with('/')) {
         url.remove_suffix(1);
     }
-    const auto end = url.starts_with('[') ? url.find(']') : url.find(':');
-    auto rest = end == std::string_view::npos ? std::string_view() : url.substr(end);
-    found.host = url.substr(0, end);
-    if (url.starts_with('[') && !rest.empty()) {
-        found.host.erase(0, 1);
-        rest.remove_prefix(1);
+    const auto server = parse_host_and_port(url, found.port);
+    if (!server || !(found.tls || server->address == "localhost" || is_loopback(server->address))) {
+        return std::nullopt;
     }
-    if (!rest.empty()) {
-        const auto port = parse_integer(rest.substr(1));
-        if (rest.front() != ':' || !port || *port < 1 || *port > UINT16_MAX) {
-            return std::nullopt;
-        }
-        found.port = static_cast<std::uint16_t>(*port);
-    }
-    const bool stays_here = found.host == "localhost" || is_loopback(found.host);
-    return check_address(found.host) && (found.tls || stays_here) ? std::optional(found)
-                                                                  : std::nullopt;
+    return VaultAddress{.tls = found.tls, .host = server->address, .port = server->port};
 }
 
 void check_vault(const Security& security, Findings& out) {

@@ -10,7 +10,6 @@
 
 #include "common/base/clock.hpp"
 #include "common/base/text.hpp"
-#include "common/http/date.hpp"
 #include "common/http/envelope.hpp"
 #include "common/http/parser.hpp"
 #include "common/http/target.hpp"
@@ -341,7 +340,8 @@ class ConnectionLoop {
     void add_common_headers(Response& response) const {
         const auto& headers = router_.policy().headers;
         response.headers.insert(response.headers.end(), headers.begin(), headers.end());
-        response.headers.emplace_back("Date", to_http_date(SystemClock().wall()));
+        response.headers.emplace_back("Date",
+                                      format_utc(SystemClock().wall(), "%a, %d %b %Y %T GMT"));
     }
 
     void tell_answered(int status) const {

@@ -70,6 +70,10 @@ Result<Error> read_envelope(const Response& response, std::string_view blocker_s
     Error result;
     TRY(result.code, error.string("code"));
     TRY(result.message, error.string("message"));
+    const auto details = error.object("details");
+    if (details) {
+        TRY(result.message, details->string_or(kWithoutAdvice, result.message));
+    }
     if (error.has("blockers")) {
         TRY(const auto blockers, error.strings("blockers"));
         for (const auto& blocker : blockers) {
@@ -77,8 +81,7 @@ Result<Error> read_envelope(const Response& response, std::string_view blocker_s
         }
     }
     result.kind = kind_of(response.status, result.code);
-    if (const auto details = error.object("details");
-        details && details->string_or("missing", "") == "route") {
+    if (details && details->string_or("missing", "") == "route") {
         result.code = kUnknownRoute;
     }
     return result;

@@ -15,6 +15,8 @@ namespace ballast::http {
 
 // The code that to_error() gives a NOT_FOUND whose details say that the route itself is missing.
 inline constexpr const char* kUnknownRoute = "UNKNOWN_ROUTE";
+// This detail has the message without its advice for clients of the API. to_error() prefers it.
+inline constexpr const char* kWithoutAdvice = "problem";
 
 // invalid 400, not_found 404, refused 409, unreachable 502, timed_out 504, io and internal 500. An
 // empty code becomes the kind's name in upper case. `blockers`: what stands in the way, one each;

@@ -2,9 +2,10 @@
 
 #include <fmt/format.h>
 
-#include <optional>
+#include <algorithm>
 #include <utility>
 
+#include "common/base/bytes.hpp"
 #include "common/base/text.hpp"
 #include "common/base/utf8.hpp"
 #include "common/http/envelope.hpp"
@@ -12,50 +13,28 @@
 namespace ballast::http {
 namespace {
 
-std::optional<unsigned> hex_digit(char c) {
-    if (is_digit(c)) {
-        return static_cast<unsigned>(c - '0');
-    }
-    if (c >= 'a' && c <= 'f') {
-        return static_cast<unsigned>(c - 'a' + 10);
-    }
-    if (c >= 'A' && c <= 'F') {
-        return static_cast<unsigned>(c - 'A' + 10);
-    }
-    return std::nullopt;
-}
-
 std::unexpected<Response> bad_target(const std::string& why) {
     return std::unexpected(error_response(400, "BAD_TARGET", "the request target " + why));
 }
 
 std::expected<std::string, Response> decode(std::string_view text, bool in_query) {
-    std::string result;
-    for (std::size_t i = 0; i < text.size(); ++i) {
-        char c = text[i];
-        if (c == '%') {
-            const auto high = i + 2 < text.size() ? hex_digit(text[i + 1]) : std::nullopt;
-            const auto low = i + 2 < text.size() ? hex_digit(text[i + 2]) : std::nullopt;
-            if (!high || !low) {
-                return bad_target("has a '%' that is not followed by two hexadecimal digits");
-            }
-            c = static_cast<char>(*high * 16 + *low);
-            i += 2;
-            if (c == '/' && !in_query) {
-                return bad_target("has an encoded '/'");
-            }
-        } else if (c == '+' && in_query) {
-            c = ' ';
-        }
-        if (c == '\0' || (!in_query && static_cast<unsigned char>(c) < ' ')) {
-            return bad_target("has an encoded control character");
-        }
-        result += c;
+    std::string encoded(text);
+    std::ranges::replace(encoded, '+', in_query ? ' ' : '+');
+    auto result = percent_decoded(encoded);
+    if (!result) {
+        return bad_target("has a '%' that is not followed by two hexadecimal digits");
     }
-    if (!is_valid_utf8(result)) {
+    if (!in_query && result->contains('/')) {
+        return bad_target("has an encoded '/'");
+    }
+    if (std::ranges::any_of(*result,
+                            [&](unsigned char c) { return in_query ? c == 0 : c < ' '; })) {
+        return bad_target("has an encoded control character");
+    }
+    if (!is_valid_utf8(*result)) {
         return bad_target("is not UTF-8");
     }
-    return result;
+    return *std::move(result);
 }
 
 void encode(std::string_view text, bool keep_slash, std::string& out) {

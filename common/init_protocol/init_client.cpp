@@ -1,7 +1,5 @@
 #include "common/init_protocol/init_client.hpp"
 
-#include <fmt/format.h>
-
 #include <array>
 #include <boost/asio/local/stream_protocol.hpp>
 
@@ -11,7 +9,6 @@ namespace net = boost::asio;
 namespace {
 
 constexpr std::size_t kMaxOutbox = std::size_t{4} << 20U;
-constexpr std::uint32_t kVersionWithReplacements = 2;
 
 bool asks_for_stop(const init::Message& message) {
     const auto* hello = std::get_if<init::Hello>(&message);
@@ -31,8 +28,6 @@ struct InitClient::State : std::enable_shared_from_this<State> {
     std::array<char, 65536> chunk{};
     std::string outbox;
     std::string in_flight;
-    std::uint32_t init_version = 0;  // 0: no Hello yet
-    std::uint32_t init_pid = 0;
     bool closed = false;
 
     void close(const std::string& why) {
@@ -80,10 +75,6 @@ struct InitClient::State : std::enable_shared_from_this<State> {
             if (closed) {
                 return;
             }
-            if (const auto* hello = std::get_if<init::Hello>(&*message)) {
-                init_version = hello->version;
-                init_pid = hello->init_pid;
-            }
             on_message(*message);
             if (asks_for_stop(*message)) {
                 send(init::StopTaken{});
@@ -95,14 +86,6 @@ struct InitClient::State : std::enable_shared_from_this<State> {
     }
 
     void send(const init::Message& message) {
-        const auto* replace = std::get_if<init::ReplaceAgent>(&message);
-        const bool is_new = replace != nullptr || std::holds_alternative<init::AgentUp>(message);
-        if (is_new && init_version < kVersionWithReplacements) {
-            if (replace != nullptr) {
-                refuse(*replace);
-            }
-            return;
-        }
         if (closed) {
             return;
         }
@@ -112,20 +95,6 @@ struct InitClient::State : std::enable_shared_from_this<State> {
             return;
         }
         write();
-    }
-
-    // Not within send(): its caller does not expect a message yet.
-    void refuse(const init::ReplaceAgent& order) {
-        const init::Refused refused{fmt::format(
-            "cannot replace the agent with {}: ballast-init {} belongs to a version of Ballast "
-            "that is too old for that; restart the node's unit or pod, or for a local cluster run "
-            "`ballast down` and `ballast up`",
-            order.path, init_pid)};
-        net::post(socket.get_executor(), [self = shared_from_this(), refused] {
-            if (const auto on_message = self->callbacks.message; on_message && !self->closed) {
-                on_message(refused);
-            }
-        });
     }
 
     void write() {

@@ -75,11 +75,6 @@ void code(Codec& codec, T& value) {
             }
         }
     }
-    if constexpr (requires { value.fields_of_2(); }) {
-        if (value.version >= 2) {
-            std::apply(all, value.fields_of_2());
-        }
-    }
 }
 
 template <std::size_t I = 0>

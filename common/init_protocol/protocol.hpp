@@ -47,15 +47,13 @@ struct Hello {  // the first frame of each connection: what there is
     std::uint64_t exited_ms = 0;    // with JvmState::exited
     std::uint32_t wait_status = 0;  // with JvmState::exited: as waitpid(2) gives it
     bool stopping = false;          // as Stopping, for an agent that came after it
-    // From version 2; empty where an init speaks 1.
     std::string replacement_failed;  // why the last ReplaceAgent was given up; empty: it was not
     std::string agent_path;          // of the agent that is greeted
     auto fields(this auto& self) {
         return std::tie(self.version, self.init_pid, self.state, self.jvm, self.started_ms,
-                        self.exited_ms, self.wait_status, self.stopping);
+                        self.exited_ms, self.wait_status, self.stopping, self.replacement_failed,
+                        self.agent_path);
     }
-    auto fields_of_2(this auto& self) { return std::tie(self.replacement_failed, self.agent_path); }
-    bool operator==(const Hello&) const = default;
 };
 struct Started {
     JvmId jvm;
@@ -105,7 +103,6 @@ struct ForgetExit : NoFields {};  // the exit was taken note of; another JVM may
 struct Leave : NoFields {};       // no JVM runs: end the agent and init
 struct StopTaken : NoFields {};   // the agent stops the JVM, and may take as long as that needs
 
-// From version 2: never to an init that speaks 1, which would end the agent for it.
 struct ReplaceAgent {  // start this binary instead of the agent; the JVM goes on
     std::string path;
     auto fields(this auto& self) { return std::tie(self.path); }
@@ -117,7 +114,6 @@ using Message =
     std::variant<Hello, Started, StartFailed, Exited, Log, LogDropped, Stopping, Refused, Start,
                  Signal, ForgetExit, Leave, StopTaken, ReplaceAgent, AgentUp>;
 
-// A Hello of version 1 has no fields_of_2().
 std::string encode(const Message& message);
 
 // Takes bytes in any pieces, gives whole messages. After an error nothing more comes.

@@ -1,9 +1,8 @@
 #include "common/kafka/uuid.hpp"
 
 #include <algorithm>
-#include <cstdint>
-#include <string_view>
 
+#include "common/base/base64.hpp"
 #include "common/base/bytes.hpp"
 
 namespace ballast::kafka {
@@ -18,21 +17,10 @@ Uuid Uuid::random() {
 }
 
 std::string Uuid::text() const {
-    constexpr std::string_view kDigits =
-        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-    std::string text;
-    std::uint32_t bits = 0;
-    unsigned waiting = 0;  // of bits
-    for (const auto byte : bytes) {
-        bits = bits << 8U | byte;
-        waiting += 8;
-        while (waiting >= 6) {
-            waiting -= 6;
-            text.push_back(kDigits[bits >> waiting & 0x3FU]);
-        }
-    }
-    text.push_back(kDigits[bits << (6 - waiting) & 0x3FU]);  // 128 = 21 * 6 + 2
-    return text;
+    auto text = to_base64({reinterpret_cast<const char*>(bytes.data()), bytes.size()});
+    std::ranges::replace(text, '+', '-');
+    std::ranges::replace(text, '/', '_');
+    return text.substr(0, text.find('='));
 }
 
 }  // namespace ballast::kafka

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <bit>
 
+#include "common/base/bytes.hpp"
 #include "common/kafka/wire.hpp"
 
 namespace ballast::kafka {
@@ -38,11 +39,7 @@ std::string_view Reader::raw(std::size_t size) {
 }
 
 std::uint64_t Reader::big_endian(std::size_t size) {
-    std::uint64_t value = 0;
-    for (const char byte : raw(size)) {
-        value = value << 8U | static_cast<unsigned char>(byte);
-    }
-    return value;
+    return from_big_endian(raw(size));
 }
 
 std::int8_t Reader::int8() {

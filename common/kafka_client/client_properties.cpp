@@ -95,6 +95,15 @@ bool is_built_in_class(std::string_view name) {
             kClasses.contains(name.substr(name.rfind('.') + 1)));
 }
 
+// librdkafka's own keys, such as sasl.password, do not count, because Java never reads them.
+bool is_java_credential(const std::string& key) {
+    const auto lower = to_lower(key);
+    return (key.starts_with("login:") || key.starts_with("ssl.") ||
+            key.starts_with("sasl.oauthbearer.client.credentials.")) &&
+           (lower.ends_with("password") || lower.ends_with("secret") ||
+            lower.ends_with("username"));
+}
+
 }  // namespace
 
 Result<ClientProperties> ClientProperties::parse(std::string_view text, std::string file,
@@ -103,55 +112,49 @@ Result<ClientProperties> ClientProperties::parse(std::string_view text, std::str
     out.file_ = std::move(file);
     out.directory_ = std::move(directory);
     const auto plain = without_mark(text);
-    int number = 0;
-    for (const auto line : split(plain, '\n')) {
-        const auto trimmed = trim(line);
-        const auto end = std::min(trimmed.find_first_of("=: \t"), trimmed.size());
-        const std::string key(trimmed.substr(0, end));
-        out.lines_[key] = ++number;
-        // Only librdkafka has this key, and it reads a backslash as an ordinary character.
-        if (key == "sasl.password" && trimmed.contains('=')) {
-            out.values_[key] = trim(trimmed.substr(trimmed.find('=') + 1));
-        }
-    }
-    for (const auto& [key, value] : parse_properties(plain)) {
-        out.values_.try_emplace(key, trim(value));
-    }
-    std::map<std::string, std::string> login_paths;
-    // A byte-order mark names the encoding, and Java could not read such a file.
-    if (plain == text && out.is_java_style()) {
-        auto undecoded = out;
-        (void)undecoded.read_login_options("sasl.jaas.config");  // A failure is reported below.
-        for (const auto* const key :
-             {"login:keyTab", "login:ticketCache", "login:ssl.truststore.location"}) {
-            if (const auto path = undecoded.find({key}); path && is_valid_utf8(*path)) {
-                login_paths[key] = *path;
-            }
-        }
-        out.decode_as_java(text);
-    }
-    if (!out.text({"config.providers"}).empty()) {
-        return out.wrong(
-            "config.providers",
-            "is not supported; write the values themselves into a file with mode 0600");
-    }
-    out.protocol_ = to_upper(out.find({"security.protocol"}).value_or("PLAINTEXT"));
-    if (!std::set<std::string>{"PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"}.contains(
-            out.protocol_)) {
-        return out.wrong("security.protocol", "must be PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL");
-    }
-    if (out.protocol_.starts_with("SASL")) {
-        TRY_VOID(out.read_login_options("sasl.jaas.config"));
-        TRY_VOID(out.read_login_options("sasl.oauthbearer.config"));
-        for (const auto& [key, path] : login_paths) {
-            out.values_[key] = path;
-        }
-        out.mechanism_ =
-            to_upper(out.find({"sasl.mechanism", "sasl.mechanisms"}).value_or("GSSAPI"));
-    }
+    auto as_java_reads = out;
+    TRY_VOID(out.read_values(plain));
+    // A byte order mark names the encoding, so it leaves no doubt about a password.
+    TRY_VOID(as_java_reads.read_values(plain == text ? from_latin1(text) : plain));
+    TRY_VOID(out.check_encoding(as_java_reads));
     TRY_VOID(out.check_supported());
     TRY_VOID(out.check_login());
     return out;
+}
+
+Result<void> ClientProperties::read_values(std::string_view content) {
+    int number = 0;
+    for (const auto line : split(content, '\n')) {
+        const auto trimmed = trim(line);
+        const auto end = std::min(trimmed.find_first_of("=: \t"), trimmed.size());
+        const std::string key(trimmed.substr(0, end));
+        lines_[key] = ++number;
+        // Only librdkafka has this key, and it reads a backslash as an ordinary character.
+        if (key == "sasl.password" && trimmed.contains('=')) {
+            values_[key] = trim(trimmed.substr(trimmed.find('=') + 1));
+        }
+        if ((key == "ssl.key.password" || key == "ssl.keystore.password") && line.contains('\\')) {
+            has_escaped_key_password_ = true;
+        }
+    }
+    for (const auto& [key, value] : parse_properties(content)) {
+        values_.try_emplace(key, trim(value));
+    }
+    if (!text({"config.providers"}).empty()) {
+        return wrong("config.providers",
+                     "is not supported; write the values themselves into a file with mode 0600");
+    }
+    protocol_ = to_upper(find({"security.protocol"}).value_or("PLAINTEXT"));
+    if (!std::set<std::string>{"PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"}.contains(
+            protocol_)) {
+        return wrong("security.protocol", "must be PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL");
+    }
+    if (protocol_.starts_with("SASL")) {
+        TRY_VOID(read_login_options("sasl.jaas.config"));
+        TRY_VOID(read_login_options("sasl.oauthbearer.config"));
+        mechanism_ = to_upper(find({"sasl.mechanism", "sasl.mechanisms"}).value_or("GSSAPI"));
+    }
+    return {};
 }
 
 bool ClientProperties::is_java_style() const {
@@ -161,19 +164,23 @@ bool ClientProperties::is_java_style() const {
                   "ssl.ca.pem", "ssl.key.location", "ssl.key.pem"});
 }
 
-// Java reads the file as ISO-8859-1. A path in UTF-8 stays, because it would name no file
-// otherwise.
-void ClientProperties::decode_as_java(std::string_view text) {
-    std::string decoded;
-    for (const char byte : text) {
-        append_utf8(decoded, static_cast<unsigned char>(byte));
-    }
-    for (const auto& [key, value] : parse_properties(decoded)) {
-        if (key != "sasl.password" &&
-            !(key.ends_with(".location") && is_valid_utf8(values_[key]))) {
-            values_[key] = trim(value);
+// Comments, and settings that Ballast does not use, may have any bytes.
+Result<void> ClientProperties::check_encoding(const ClientProperties& as_java_reads) const {
+    for (const auto& [key, value] : values_) {
+        if (is_java_credential(key) && as_java_reads.find({key.c_str()}) != value) {
+            return wrong(key,
+                         "has characters that are not ASCII, which Java (ISO-8859-1) and "
+                         "librdkafka (UTF-8) read differently; write each as \\uXXXX, such as "
+                         "\\u00fc for ü, in a file that librdkafka does not read");
+        }
+        const bool is_used = key.starts_with("login:") || key.starts_with("ssl.") ||
+                             key.starts_with("https.") ||
+                             (key.starts_with("sasl.") && !key.ends_with(".config"));
+        if (is_used && !is_valid_utf8(value)) {
+            return wrong(key, "is not UTF-8; save the file as UTF-8");
         }
     }
+    return {};
 }
 
 Result<void> ClientProperties::check_supported() const {

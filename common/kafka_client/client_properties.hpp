@@ -11,7 +11,8 @@ namespace ballast::kafka {
 
 class ClientProperties {
   public:
-    // Relative paths are resolved in `directory`. Errors: invalid. No error contains a secret.
+    // The text is UTF-8, unless a byte order mark says UTF-16. Relative paths are resolved in
+    // `directory`. Errors: invalid. No error contains a secret.
     static Result<ClientProperties> parse(std::string_view text, std::string file,
                                           std::filesystem::path directory);
 
@@ -31,6 +32,8 @@ class ClientProperties {
 
     // False if the file has a key that only librdkafka knows.
     bool is_java_style() const;
+    // Whether ssl.key.password or ssl.keystore.password is written with a backslash.
+    bool has_escaped_key_password() const { return has_escaped_key_password_; }
     bool uses_tls() const { return protocol_.ends_with("SSL"); }
     // In upper case; empty without SASL.
     const std::string& mechanism() const { return mechanism_; }
@@ -46,11 +49,13 @@ class ClientProperties {
     std::map<std::string, std::string> original_keys_;  // for errors of for_token_endpoint()
     std::string protocol_;
     std::string mechanism_;
+    bool has_escaped_key_password_ = false;
 
+    Result<void> read_values(std::string_view content);
     Result<void> read_login_options(const char* key);
     Result<void> check_login();
     Result<void> check_supported() const;
-    void decode_as_java(std::string_view text);
+    Result<void> check_encoding(const ClientProperties& as_java_reads) const;
 };
 
 }  // namespace ballast::kafka

@@ -110,8 +110,14 @@ Result<tls::StoreEntries> read_stores(const ClientProperties& properties, const 
                 "keytool -importkeystore");
         }
         if (!read) {
+            const bool may_be_misread =
+                passwords.opens_keys && properties.has_escaped_key_password();
             return properties.wrong(
-                key, fmt::format("{} {}", is_file ? value : "the value", read.error().message));
+                key, fmt::format("{} {}{}", is_file ? value : "the value", read.error().message,
+                                 may_be_misread
+                                     ? "; Java and Ballast read a backslash in the password as an "
+                                       "escape, and librdkafka does not; write \\\\ for a backslash"
+                                     : ""));
         }
     }
     if (!passwords.opens_keys) {

@@ -21,20 +21,13 @@ std::unexpected<Error> failed_step(const char* code, std::string_view step,
 }  // namespace
 
 Result<http::Endpoint> parse_endpoint(std::string_view text, std::uint16_t default_port) {
-    auto host = trim(text.contains("://") ? text.substr(text.find("://") + 3) : text);
-    std::int64_t port = default_port;
-    if (host.contains(':') && !host.ends_with(']')) {
-        port = parse_integer(host.substr(host.rfind(':') + 1)).value_or(0);
-        host = host.substr(0, host.rfind(':'));
-    }
-    if (host.starts_with('[') && host.ends_with(']')) {
-        host = host.substr(1, host.size() - 2);
-    }
-    if (port < 1 || port > UINT16_MAX || !check_address(std::string(host))) {
+    const auto found = parse_host_and_port(
+        trim(text.contains("://") ? text.substr(text.find("://") + 3) : text), default_port);
+    if (!found) {
         return fail(ErrorKind::invalid,
                     fmt::format("'{}' is not an address like kafka-1.example.org:9092", text));
     }
-    return http::Endpoint{.address = std::string(host), .port = static_cast<std::uint16_t>(port)};
+    return http::Endpoint{.address = found->address, .port = found->port};
 }
 
 Result<std::shared_ptr<Connector>> Connector::load(const std::filesystem::path& file,
@@ -75,13 +68,7 @@ boost::asio::awaitable<Result<Connection>> Connector::connect(http::Endpoint bro
         if (const auto accepted =
                 co_await login_.log_in(connection.exchange(), broker.address, {.time = limit});
             !accepted) {
-            const bool is_ascii = std::ranges::all_of(properties_.text({"sasl.jaas.config"}),
-                                                      [](unsigned char c) { return c < 0x80; });
-            co_return failed_step("LOGIN_FAILED", "the login at", broker, accepted.error(),
-                                  is_ascii
-                                      ? ""
-                                      : "; like Java, Ballast reads sasl.jaas.config as "
-                                        "ISO-8859-1, so write its non-ASCII characters as \\uXXXX");
+            co_return failed_step("LOGIN_FAILED", "the login at", broker, accepted.error());
         }
     }
     co_return connection;

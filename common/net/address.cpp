@@ -65,6 +65,21 @@ std::string with_port(const std::string& address, std::uint16_t port) {
                                  : fmt::format("{}:{}", address, port);
 }
 
+std::optional<HostAndPort> parse_host_and_port(std::string_view text, std::uint16_t default_port) {
+    std::int64_t port = default_port;
+    if (text.contains(':') && !text.ends_with(']')) {
+        port = parse_integer(text.substr(text.rfind(':') + 1)).value_or(0);
+        text = text.substr(0, text.rfind(':'));
+    }
+    if (text.starts_with('[') && text.ends_with(']')) {
+        text = text.substr(1, text.size() - 2);
+    }
+    if (port < 1 || port > UINT16_MAX || !check_address(std::string(text))) {
+        return std::nullopt;
+    }
+    return HostAndPort{.address = std::string(text), .port = static_cast<std::uint16_t>(port)};
+}
+
 std::string certificate_name(std::string address) {
     if (address.ends_with('.')) {
         address.pop_back();

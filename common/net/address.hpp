@@ -2,7 +2,9 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
+#include <string_view>
 
 #include "common/base/result.hpp"
 
@@ -20,6 +22,12 @@ Result<void> check_address(const std::string& address);
 Result<std::string> address_in(const JsonView& object);
 // "127.10.2.1:9092", "kafka-0.example:9092", "[::1]:9092".
 std::string with_port(const std::string& address, std::uint16_t port);
+struct HostAndPort {
+    std::string address;
+    std::uint16_t port = 0;
+};
+// Reads what with_port() writes; the port may be missing. The address passes check_address().
+std::optional<HostAndPort> parse_host_and_port(std::string_view text, std::uint16_t default_port);
 // As certificates name it: without the dot at the end that keeps search domains out.
 std::string certificate_name(std::string address);
 

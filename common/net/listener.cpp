@@ -5,6 +5,7 @@
 #include <netinet/in.h>
 
 #include <cstring>
+#include <filesystem>
 #include <vector>
 
 #include "common/base/files.hpp"
@@ -89,6 +90,28 @@ Result<std::optional<Listener>> listener_at(const std::string& address, std::uin
         return std::unexpected(tcp6.error());
     }
     return find_listener(tcp, tcp6.value_or(""), address, port);
+}
+
+std::optional<pid_t> process_with_socket(std::uint64_t inode) {
+    const auto link = fmt::format("socket:[{}]", inode);
+    namespace fs = std::filesystem;
+    std::error_code error;
+    auto process = fs::directory_iterator("/proc", error);
+    for (; !error && process != fs::directory_iterator(); process.increment(error)) {
+        const auto pid = parse_integer(process->path().filename().string());
+        if (!pid) {
+            continue;
+        }
+        std::error_code gone;  // it ended meanwhile, or is another user's
+        auto fd = fs::directory_iterator(process->path() / "fd", gone);
+        for (; !gone && fd != fs::directory_iterator(); fd.increment(gone)) {
+            std::error_code ignored;
+            if (fs::read_symlink(fd->path(), ignored) == link) {
+                return static_cast<pid_t>(*pid);
+            }
+        }
+    }
+    return std::nullopt;
 }
 
 }  // namespace ballast

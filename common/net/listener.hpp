@@ -30,4 +30,7 @@ std::optional<Listener> find_listener(std::string_view tcp, std::string_view tcp
 // In the network namespace of this process. Errors: io (the tables cannot be read).
 Result<std::optional<Listener>> listener_at(const std::string& address, std::uint16_t port);
 
+// The process that has the socket with this inode open. Those of other users cannot be seen.
+std::optional<pid_t> process_with_socket(std::uint64_t inode);
+
 }  // namespace ballast

@@ -10,6 +10,8 @@
 #include <cstdint>
 #include <set>
 
+#include "common/base/bytes.hpp"
+
 namespace ballast::tls {
 namespace {
 
@@ -61,11 +63,7 @@ class JksFields {
         return field;
     }
     std::uint32_t number(std::size_t width) {
-        std::uint32_t value = 0;
-        for (const char byte : take(width)) {
-            value = (value << 8U) | static_cast<unsigned char>(byte);
-        }
-        return value;
+        return static_cast<std::uint32_t>(from_big_endian(take(width)));
     }
     std::string_view sized(std::size_t width) { return take(number(width)); }
     bool is_truncated() const { return is_truncated_; }

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "common/base/files.hpp"
+#include "common/base/marked_text.hpp"
 #include "common/cluster/file_name.hpp"
 #include "common/tls/handles.hpp"
 #include "common/tls/java_stores.hpp"
@@ -35,17 +36,12 @@ std::unexpected<Error> unusable(const std::filesystem::path& file, std::string_v
     return fail(ErrorKind::refused, fmt::format("{} {}", file.string(), why));
 }
 
-// Editors put a mark of three bytes in front, which no reader of PEM skips.
-std::string_view without_mark(std::string_view text) {
-    return text.starts_with("\xEF\xBB\xBF") ? text.substr(3) : text;
-}
-
 // The first of these files that exists, without its line end.
 std::optional<std::string> read_store_password(std::initializer_list<std::filesystem::path> files) {
     for (const auto& file : files) {
         if (const auto text = read_file(file, kLargest)) {
             const auto line = without_mark(*text);
-            return std::string(line.substr(0, line.find_first_of("\r\n")));
+            return line.substr(0, line.find_first_of("\r\n"));
         }
     }
     return std::nullopt;
@@ -112,8 +108,10 @@ Result<Key> read_key(const std::filesystem::path& file) {
         return std::move(store.key);
     }
     TRY(auto content, read_file(file, kLargest));
-    auto key = parse_key(without_mark(content));
-    const bool is_encrypted = content.contains("ENCRYPTED");
+    auto text = without_mark(content);
+    auto key = parse_key(text);
+    const bool is_encrypted = text.contains("ENCRYPTED");
+    OPENSSL_cleanse(text.data(), text.size());
     OPENSSL_cleanse(content.data(), content.size());
     if (!key) {
         return unusable(

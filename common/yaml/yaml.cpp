@@ -268,18 +268,11 @@ std::optional<Failure> find_control_character(std::string_view text) {
 
 // The first byte that belongs to no character.
 Position find_bad_byte(std::string_view text) {
-    int line = 1;
-    for (const auto part : split(text, '\n')) {
-        if (!is_valid_utf8(part)) {
-            int column = 1;
-            while (!is_valid_utf8(part.substr(0, static_cast<std::size_t>(column)))) {
-                ++column;
-            }
-            return {line, column};
-        }
-        ++line;
+    Position at{1, 1};
+    while (const auto code = text.empty() ? std::nullopt : take_code_point(text)) {
+        at = *code == '\n' ? Position{at.line + 1, 1} : Position{at.line, at.column + 1};
     }
-    return {1, 1};
+    return at;
 }
 
 // The indentation with a tab that an error at this line comes from: there, or just before it.

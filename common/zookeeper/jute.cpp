@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include "common/base/bytes.hpp"
+
 namespace ballast::zookeeper {
 
 void JuteWriter::int32(std::int32_t value) {
@@ -32,10 +34,7 @@ std::uint64_t JuteReader::big_endian(std::size_t size) {
         failed_ = true;
         return 0;
     }
-    std::uint64_t value = 0;
-    for (const char byte : rest_.substr(0, size)) {
-        value = value << 8U | static_cast<std::uint8_t>(byte);
-    }
+    const auto value = from_big_endian(rest_.substr(0, size));
     rest_.remove_prefix(size);
     return value;
 }

@@ -2,7 +2,6 @@
 
 #include <fmt/format.h>
 
-#include "common/agent_api/old_versions.hpp"
 #include "common/agent_api/stop_purpose.hpp"
 
 namespace ballast::coordinator {
@@ -57,11 +56,11 @@ void take_over(const agent_api::NodeReport& report, NodeView& node) {
     node.incarnation = report.incarnation;
     node.intent = report.intent;
     node.stopped_for = agent_api::stop_purpose(report);
-    node.stores_stop_purpose = report.stopped_for.has_value();
     node.on_hold = report.on_hold.has_value();
     node.version = report.versions.program;
     node.rack = report.rack;
     node.pid = report.pid;
+    node.agent_pid = report.agent_pid;
     node.restarts = static_cast<std::int64_t>(report.restarts);
     node.epoch = report.epoch;
     node.recovered = report.recovery ? report.recovery->done : 0;
@@ -79,10 +78,7 @@ void take_over(const agent_api::NodeReport& report, NodeView& node) {
     node.recovery_epoch = report.recovery_epoch.value_or(0);
     node.recovery_offset = report.recovery_offset.value_or(0);
     node.never_served = report.never_served.value_or(false);
-    node.reloads_settings = report.reloads_settings.value_or(false);
-    node.knows_pools = report.knows_pools.value_or(false);
-    node.clears_checkpoints = report.clears_checkpoints.value_or(false);
-    node.shares_listener_settings = report.shares_listener_settings.value_or(false);
+    node.agent_version = report.versions.agent;
     node.generation = report.generation;
     node.desired_revision = report.desired_revision.value_or("");
     node.placement = parse_placement(report.placement.value_or(""));
@@ -106,7 +102,7 @@ void take_over(const agent_api::NodeReport& report, NodeView& node) {
     node.next_start_held = report.next_start ? fmt::format("{}: {}", report.next_start->code,
                                                            report.next_start->reason)
                                              : "";
-    node.restart_helps = report.next_start && agent_api::advises_restart(*report.next_start);
+    node.restart_helps = report.next_start && report.next_start->restart_helps.value_or(false);
     node.heap_bytes = report.heap_bytes;
     const bool has_crashed = !report.exits.empty() && !report.exits.back().asked;
     node.crashed = has_crashed ? std::optional(report.exits.back().at) : std::nullopt;

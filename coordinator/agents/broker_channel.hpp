@@ -18,7 +18,7 @@ class BrokerChannel final : public kafka::FrameChannel {
     explicit BrokerChannel(agent_api::Agent& agent, Use use = Use::reads)
         : agent_(agent), changes_(use == Use::changes) {}
 
-    // Errors also: refused (API_NOT_ALLOWED: the agent is older than the request).
+    // Errors also: refused (API_NOT_ALLOWED).
     boost::asio::awaitable<Result<std::string>> raw(std::string frame,
                                                     kafka::CallLimit limit) override;
 

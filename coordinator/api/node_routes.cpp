@@ -13,6 +13,7 @@
 #include "coordinator/api/operation_requests.hpp"
 #include "coordinator/api/route_guards.hpp"
 #include "coordinator/operations/kinds.hpp"
+#include "coordinator/operations/outdated.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/generations.hpp"
 #include "coordinator/plan/requested_stop.hpp"
@@ -61,7 +62,8 @@ Result<Reservation> read_reservation(const http::Request& request) {
 
 // After a yes, the nodes count as down for other requests, even before the view shows that. An
 // operation does not see such a reservation, so none is given while one restarts nodes.
-StopVerdict reserve_stop(ApiParts& parts, const ClusterView& view, const StopRequest& request) {
+StopVerdict reserve_stop(ApiParts& parts, const ClusterView& view, const StopRequest& request,
+                         bool is_preview = false) {
     for (const auto& operation : std::as_const(parts.operations).book().all()) {
         if (acts(operation.state) && row_of(operation.work.kind).turns.ends_jvm &&
             !judge_requested_stop(view, request).is_harmless) {
@@ -73,7 +75,8 @@ StopVerdict reserve_stop(ApiParts& parts, const ClusterView& view, const StopReq
                                                         operation.id)}}})};
         }
     }
-    return parts.departures.reserve(view, request, parts.clock.steady());
+    auto unchanged = parts.departures;
+    return (is_preview ? unchanged : parts.departures).reserve(view, request, parts.clock.steady());
 }
 
 boost::asio::awaitable<http::Response> post_stop_reservation(ApiParts& parts,
@@ -87,8 +90,13 @@ boost::asio::awaitable<http::Response> post_stop_reservation(ApiParts& parts,
     if (!view) {
         co_return no_view();
     }
-    const auto verdict = wanted->is_preview ? judge_requested_stop(*view, wanted->stop)
-                                            : reserve_stop(parts, *view, wanted->stop);
+    for (const auto& node : view->nodes) {
+        const bool stops = !wanted->stop.restarts && std::ranges::count(wanted->stop.nodes, node.name) > 0;
+        if (const auto may = stops ? check_agent_version(node, *view) : Result<void>(); !may) {
+            co_return http::error_response(may.error());
+        }
+    }
+    const auto verdict = reserve_stop(parts, *view, wanted->stop, wanted->is_preview);
     Json::Value out;
     out["may_stop"] =
         may_stop_answer(*view, {parts.clock.steady(), parts.clock.wall()}, verdict.stop);
@@ -133,11 +141,10 @@ Result<agent_api::Command> checked_node_command(ApiParts& parts, Verb verb, cons
     TRY_VOID(check_state_current(*view));  // Agents do not fence an operator's certificate.
     auto command = agent_api::make_command(verb, body.reason);
     if (verb == Verb::stop) {
+        TRY_VOID(check_agent_version(*node, *view));
         TRY_VOID(check_and_reserve(parts, *view,
                                    {.nodes = {name}, .allow_unavailable = body.allow_unavailable}));
-        if (node->stores_stop_purpose) {
-            command.stopped_for = "";
-        }
+        command.stopped_for = "";
         if (!node->incarnation.empty()) {
             command.expected_incarnation = node->incarnation;
         }

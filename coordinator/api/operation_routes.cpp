@@ -341,7 +341,12 @@ Response refusal_response(const Refusal& refusal) {
     if (!refusal.operation.empty()) {
         details["operation"] = refusal.operation;
     }
-    auto response = http::error_response(refusal.error, blocker_lines(refusal), details);
+    auto error = refusal.error;
+    if (!refusal.api_advice.empty()) {
+        details[http::kWithoutAdvice] = error.message;
+        error.message += "; " + refusal.api_advice;
+    }
+    auto response = http::error_response(error, blocker_lines(refusal), details);
     response.status = refusal.error.kind == ErrorKind::invalid ? 422 : response.status;
     return response;
 }

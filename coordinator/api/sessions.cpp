@@ -46,7 +46,7 @@ std::optional<Login> Sessions::open(std::string_view link) {
 }
 
 bool Sessions::is_from_page(std::string_view cookie, std::string_view page) {
-    return !cookie.starts_with(kPaired) || cookie == cookie_of(page);
+    return cookie == cookie_of(page);
 }
 
 std::optional<Grant> Sessions::find(std::string_view cookie) {

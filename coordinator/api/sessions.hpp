@@ -46,8 +46,7 @@ class Sessions {
     // Empty where the link was used, is too old, or never was.
     std::optional<Login> open(std::string_view link);
     std::optional<Grant> find(std::string_view cookie);
-    // Whether what changes something comes from the page that has this cookie. A login of before
-    // there were second secrets needs none, until it ends.
+    // Whether what changes something comes from the page that has this cookie.
     static bool is_from_page(std::string_view cookie, std::string_view page);
 
   private:

@@ -89,13 +89,29 @@ class AclEffects {
                 ? add(EffectKind::locks_clients_out, acl, first_acl_warning(acl))
                 : ask(EffectKind::locks_clients_out, acl, "closed", first_acl_warning(acl));
         }
-        if (is_deny(acl)) {
+        if (const auto* const allowed = overridden_by(acl)) {
+            ask(EffectKind::locks_clients_out, acl, "denied",
+                fmt::format("a deny ACL for {} overrides every allow ACL on {}, such as that of {}",
+                            acl.principal, resource_of(acl), allowed->principal));
+        } else if (is_deny(acl)) {
             add(EffectKind::locks_clients_out, acl,
                 fmt::format("this denies {} access to {}, even if another ACL allows it",
                             acl.principal, resource_of(acl)));
         } else if (is_for_everyone(acl)) {
             review_public_grant(acl);
         }
+    }
+
+    // Returns an allow ACL that loses its effect to a deny ACL which names no user and no host.
+    const Acl* overridden_by(const Acl& acl) const {
+        if (!is_deny(acl) || acl.principal != kEveryPrincipal || acl.host != "*" ||
+            settled_.contains(acl)) {
+            return nullptr;
+        }
+        const auto others = rights_.after().overlapping(acl);
+        const auto found = std::ranges::find_if(
+            others, [&](const Acl* other) { return !is_deny(*other) && rights_.loses(*other); });
+        return found == others.end() ? nullptr : *found;
     }
 
     bool has_logins() const {

@@ -6,7 +6,6 @@
 #include <array>
 
 #include "common/base/properties.hpp"
-#include "common/base/text.hpp"
 #include "common/base/utf8.hpp"
 #include "common/document/config_keys.hpp"
 #include "common/document/owned_keys.hpp"
@@ -14,70 +13,9 @@
 namespace ballast {
 namespace {
 
-std::string from_latin1(std::string_view text) {
-    std::string out;
-    for (const char byte : text) {
-        append_utf8(out, static_cast<unsigned char>(byte));
-    }
-    return out;
-}
-
-// The lines that begin a setting: no comments, blank lines or continuations.
-std::vector<std::string_view> setting_lines(std::string_view text) {
-    std::vector<std::string_view> lines;
-    bool continues = false;
-    for (const auto line : split(text, '\n')) {
-        const auto content = trim(line);
-        if (!continues &&
-            (content.empty() || content.starts_with('#') || content.starts_with('!'))) {
-            continue;
-        }
-        if (!continues) {
-            lines.push_back(line);
-        }
-        continues = content.ends_with('\\');
-    }
-    return lines;
-}
-
-std::size_t indentation(std::string_view line) {
-    return line.find_first_not_of(" \t");
-}
-
-// A properties file may have `key: value`, but no nesting, and its quotes belong to the value.
-bool is_yaml_line(std::string_view line, std::string_view next) {
-    const auto content = trim(line);
-    const auto separator = content.find_first_of(":=");
-    if (content == "---" || content.starts_with("- ") || content.starts_with("apiVersion:")) {
-        return true;
-    }
-    if (separator == std::string_view::npos || content[separator] != ':') {
-        return false;
-    }
-    const auto value = trim(content.substr(separator + 1));
-    const bool opens_block = value.empty() || value.find_first_of("|>#&") == 0;
-    return value.find_first_of("\"'[{") == 0 ||
-           (opens_block && !next.empty() && indentation(next) > indentation(line));
-}
-
-// Returns an empty string for a properties file.
-std::string_view other_format(std::string_view text) {
-    const auto lines = setting_lines(text);
-    for (std::size_t i = 0; i < lines.size(); ++i) {
-        const auto content = trim(lines[i]);
-        if (i == 0 && content.find_first_of("{[<") == 0) {
-            return "JSON, XML or INI";
-        }
-        if (is_yaml_line(lines[i], i + 1 < lines.size() ? lines[i + 1] : "")) {
-            return "YAML";
-        }
-        if (content.starts_with("KAFKA_") || content.starts_with("ZOO_") ||
-            content.starts_with("ZOOKEEPER_") || content.starts_with("export ")) {
-            return "a list of environment variables";
-        }
-    }
-    return {};
-}
+constexpr std::string_view kImportableFiles =
+    "give a server.properties or zoo.cfg, or UTF-8 YAML with KafkaTopic, KafkaUser or "
+    "provisioning.topics";
 
 Result<void> check_keys_are_known(const ImportedProperties& properties) {
     // Plugins can have more settings than Kafka in a file, so few known keys are enough.
@@ -105,9 +43,15 @@ Result<void> check_keys_are_known(const ImportedProperties& properties) {
     }
     if (known * kMostPerKnownKey < properties.size()) {
         return fail(ErrorKind::invalid,
-                    fmt::format("Kafka and ZooKeeper know only {} of the file's {} keys; give a "
-                                "server.properties or zoo.cfg",
-                                known, properties.size()));
+                    fmt::format("Kafka and ZooKeeper know only {} of the file's {} keys; {}", known,
+                                properties.size(), kImportableFiles));
+    }
+    // Whatever stands under a heading would lose its meaning.
+    for (const auto& [key, value] : properties) {
+        if (value.empty() && !key.contains('.') && tables.back().find(key) == nullptr) {
+            return fail(ErrorKind::invalid,
+                        fmt::format("the line '{}' is not a setting; {}", key, kImportableFiles));
+        }
     }
     return {};
 }
@@ -116,22 +60,19 @@ Result<void> check_keys_are_known(const ImportedProperties& properties) {
 
 Result<ImportedProperties> read_server_properties(std::string_view text,
                                                   std::vector<std::string>& warnings) {
-    if (const auto format = other_format(text); !format.empty()) {
-        return fail(ErrorKind::invalid,
-                    fmt::format("the file is {}, not a properties file{}; give the "
-                                "server.properties that a broker runs with",
-                                format,
-                                format == "YAML"
-                                    ? ", and has no KafkaTopic, KafkaUser or provisioning.topics"
-                                    : ""));
-    }
-    const auto as_kafka_reads = parse_properties(from_latin1(text));
-    auto properties = is_valid_utf8(text) ? parse_properties(text) : as_kafka_reads;
+    auto properties = parse_properties(text);
     if (properties.empty()) {
         return fail(ErrorKind::invalid, "the file has no settings");
     }
     TRY_VOID(check_keys_are_known(properties));
+    const auto as_kafka_reads = parse_properties(from_latin1(text));
     for (const auto& [key, value] : properties) {
+        if (!is_valid_utf8(key) || !is_valid_utf8(value)) {
+            return fail(ErrorKind::invalid,
+                        fmt::format("the setting {} is not UTF-8; write each character that is not "
+                                    "ASCII as \\uXXXX, such as \\u00fc for ü",
+                                    key));
+        }
         if (as_kafka_reads.contains(key) && as_kafka_reads.at(key) != value) {
             warnings.push_back(
                 fmt::format("the value of {} is imported as UTF-8, but Kafka has read the file as "

@@ -11,7 +11,7 @@
 
 namespace ballast {
 
-// `text` has no byte-order mark, and is UTF-8 or else ISO-8859-1. Errors: invalid.
+// `text` has no byte order mark. Its settings must be UTF-8. Errors: invalid.
 Result<ImportedProperties> read_server_properties(std::string_view text,
                                                   std::vector<std::string>& warnings);
 

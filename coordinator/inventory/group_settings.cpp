@@ -48,10 +48,8 @@ boost::asio::awaitable<Result<void>> add_groups(kafka::Exchange& exchange, Inven
                               kafka::encode_list_config_resources(kafka::ResourceType::group),
                               kafka::decode_list_config_resources, limit);
     if (!names) {
-        const auto& code = names.error().code;
-        co_return code == "UNSUPPORTED_VERSION" || code == "API_NOT_ALLOWED"
-            ? Result<void>()
-            : std::unexpected(names.error());
+        co_return names.error().code == "UNSUPPORTED_VERSION" ? Result<void>()
+                                                              : std::unexpected(names.error());
     }
     CO_TRY(const auto groups, co_await read_group_settings(exchange, *std::move(names), limit));
     for (const auto& [name, settings] : groups) {

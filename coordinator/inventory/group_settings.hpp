@@ -21,7 +21,7 @@ std::map<std::string, std::string> own_settings(const GroupSettings& settings);
 boost::asio::awaitable<Result<std::map<std::string, GroupSettings>>> read_group_settings(
     kafka::Exchange& exchange, std::vector<std::string> groups, kafka::CallLimit limit);
 
-// Adds nothing before Kafka 4.1 and through the agents of 0.3.0, which cannot list these groups.
+// Adds nothing before Kafka 4.1, which cannot list these groups.
 boost::asio::awaitable<Result<void>> add_groups(kafka::Exchange& exchange, Inventory& inventory,
                                                 kafka::CallLimit limit);
 

@@ -34,10 +34,13 @@ Result<SwitchOutcome> Switchover::check_late_writes(MirrorCluster& source) {
     TRY_VOID(source.read_topics({.all = true, .names = {}}));
     TRY_VOID(check_accepted_topics(source));
     std::vector<PartitionName> all;
+    std::vector<std::string> others;
     for (const auto& [name, topic] : source.topics()) {
         if (pattern.matches(name) && can_be_mirrored(name)) {
             std::ranges::move(partitions_of(name, std::ssize(topic.partitions)),
                               std::back_inserter(all));
+        } else if (!is_infrastructure_topic(name)) {
+            others.push_back(name);
         }
     }
     TRY(auto copied, source.offsets(all, kafka::kEarliestOffset));
@@ -57,6 +60,8 @@ Result<SwitchOutcome> Switchover::check_late_writes(MirrorCluster& source) {
     }
     add_problem(outcome_.warnings, "LOSS_ACCEPTED", "the cutover has accepted a loss in",
                 {state_.lost_topics.begin(), state_.lost_topics.end()});
+    add_problem(outcome_.warnings, "NOT_MIRRORED",
+                "the source also has topics that this mirror has not copied", others);
     judge(found);
     return outcome_;
 }

@@ -168,14 +168,6 @@ Result<void> read_state_record(const std::string& key, const std::string& text,
                                 : Result<void>();
 }
 
-Json::Value object_of(std::initializer_list<std::pair<const char*, Json::Value>> members) {
-    Json::Value out;
-    for (const auto& [name, value] : members) {
-        out[name] = value;
-    }
-    return out;
-}
-
 void add_unless_zero(Json::Value& out, const char* name, std::int64_t value) {
     if (value != 0) {
         out[name] = value;
@@ -248,55 +240,55 @@ std::int32_t partition_of_key(std::string_view key) {
 }
 
 void put(Records& records, const Definition& definition) {
-    records["mirror"] = to_json(object_of({{"bootstrap", definition.bootstrap},
-                                           {"cluster_id", definition.cluster_id},
-                                           {"topics", definition.topics},
-                                           {"groups", definition.groups},
-                                           {"user", definition.user}}));
+    records["mirror"] = to_json(json_object({{"bootstrap", definition.bootstrap},
+                                             {"cluster_id", definition.cluster_id},
+                                             {"topics", definition.topics},
+                                             {"groups", definition.groups},
+                                             {"user", definition.user}}));
 }
 
 void put(Records& records, Phase phase, Millis since) {
-    auto out = object_of({{"phase", std::string(to_string(phase))}});
+    auto out = json_object({{"phase", std::string(to_string(phase))}});
     add_unless_zero(out, "since", since);
     records["phase"] = to_json(out);
 }
 
 void put(Records& records, const Reading& reading) {
-    auto out = object_of({{"written", reading.written},
-                          {"measured", reading.measured},
-                          {"translated", reading.translated},
-                          {"records", reading.records},
-                          {"seconds", reading.seconds},
-                          {"running", reading.is_running},
-                          {"reaches_source", reading.reaches_source},
-                          {"failure", reading.failure}});
+    auto out = json_object({{"written", reading.written},
+                            {"measured", reading.measured},
+                            {"translated", reading.translated},
+                            {"records", reading.records},
+                            {"seconds", reading.seconds},
+                            {"running", reading.is_running},
+                            {"reaches_source", reading.reaches_source},
+                            {"failure", reading.failure}});
     for (const auto& [code, message] : reading.problems) {
-        out["problems"].append(object_of({{"code", code}, {"message", message}}));
+        out["problems"].append(json_object({{"code", code}, {"message", message}}));
     }
     records["reading"] = to_json(out);
 }
 
 void put(Records& records, const std::string& id, const MirroredTopic& topic) {
-    auto out = object_of({{"name", topic.name},
-                          {"source_id", topic.source_id},
-                          {"partitions", topic.partitions},
-                          {"tombstone_ms", topic.tombstone_ms},
-                          {"created", topic.is_created},
-                          {"append_time", topic.has_append_time}});
+    auto out = json_object({{"name", topic.name},
+                            {"source_id", topic.source_id},
+                            {"partitions", topic.partitions},
+                            {"tombstone_ms", topic.tombstone_ms},
+                            {"created", topic.is_created},
+                            {"append_time", topic.has_append_time}});
     for (const auto& [key, setting] : topic.deferred) {
         out["deferred"].append(
-            object_of({{"key", key}, {"during", setting.during}, {"after", setting.after}}));
+            json_object({{"key", key}, {"during", setting.during}, {"after", setting.after}}));
     }
     records["topic:" + id] = to_json(out);
 }
 
 void put(Records& records, const std::string& id, const TopicProgress& progress) {
-    auto out = object_of({{"deleted", progress.deleted}, {"doubt", progress.doubt}});
+    auto out = json_object({{"deleted", progress.deleted}, {"doubt", progress.doubt}});
     add_unless_zero(out, "began", progress.began);
     for (const auto& partition : progress.partitions) {
-        auto& entry = out["partitions"].append(object_of({{"done", partition.done},
-                                                          {"waits", partition.waits_since},
-                                                          {"target_end", partition.target_end}}));
+        auto& entry = out["partitions"].append(json_object({{"done", partition.done},
+                                                            {"waits", partition.waits_since},
+                                                            {"target_end", partition.target_end}}));
         add_unless_zero(entry, "behind", partition.behind_since);
         add_unless_zero(entry, "tombstones", static_cast<std::int64_t>(partition.tombstones));
         add_unless_zero(entry, "expiring", partition.expiring);
@@ -321,7 +313,7 @@ void put(Records& records, const std::string& id, const History& history, const 
             text += fmt::format("{}{} {} {} {}", text.empty() ? "" : " ", source_end, target_end,
                                 copied, untouched);
         }
-        records[prefix + std::to_string(time)] = to_json(object_of({{"offsets", text}}));
+        records[prefix + std::to_string(time)] = to_json(json_object({{"offsets", text}}));
     }
 }
 
@@ -355,10 +347,10 @@ void put(Records& records, const char* kind, const GroupPositions& groups,
         for (const auto& [id, positions] : topics) {
             Json::Value out(Json::objectValue);
             for (const auto& [number, position] : positions) {
-                out["partitions"].append(object_of({{"partition", number},
-                                                    {"source", position.source},
-                                                    {"target", position.target},
-                                                    {"exact", position.is_exact}}));
+                out["partitions"].append(json_object({{"partition", number},
+                                                      {"source", position.source},
+                                                      {"target", position.target},
+                                                      {"exact", position.is_exact}}));
             }
             records[fmt::format("{}:{}:{}", kind, id, group)] = to_json(out);
         }

@@ -368,7 +368,19 @@ Result<void> MirrorSurvey::measure(CompactedTopic& offsets, bool is_thorough,
 
 // Kafka reports no start offset before a share group's first acknowledgement in a partition, nor
 // while its share coordinator fails. An earlier position is safe, and so is that of an empty log.
+// It omits a partition that was added while the group had no members.
 void MirrorSurvey::complete_start_offsets(Group& group) const {
+    std::map<std::string, std::set<std::int32_t>> told;
+    for (const auto& one : group.partitions) {
+        told[one.topic].insert(one.partition);
+    }
+    for (const auto& [topic, numbers] : told) {
+        for (std::int32_t number = 0; partitions.contains({topic, number}); ++number) {
+            if (!numbers.contains(number)) {
+                group.partitions.push_back({.topic = topic, .partition = number});
+            }
+        }
+    }
     const auto known = state.groups.find(group.name);
     auto stored = known == state.groups.end() ? GroupPositions::mapped_type() : known->second;
     for (auto& one : group.partitions) {

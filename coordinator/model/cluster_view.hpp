@@ -62,8 +62,7 @@ struct NodeView {
     // How long the oldest record of its canary waits to be acknowledged; empty: none runs there.
     std::optional<std::chrono::milliseconds> clients_wait;
     std::string canary_problem;  // why it writes nothing; empty: it does, or is off
-    // The broker knows the cluster's topics; empty: its agent does not say (an older one, or a
-    // broker that does not serve).
+    // The broker knows the cluster's topics; empty: it does not serve.
     std::optional<bool> topics_known;
     std::optional<bool> born;          // it has served before
     std::string document_refused;      // why it went back to the one of before; empty: it did not
@@ -76,19 +75,18 @@ struct NodeView {
     std::optional<SteadyTime> serves_from;  // its JVM, as first seen here
     std::int64_t offline_log_dirs = 0;
     std::optional<MetadataFrom> metadata_from;  // of Kafka's last start
-    // Addresses of those that it knows; no value: its agent is too old to be told.
+    // Addresses of those that it knows.
     std::optional<std::string> controllers;
     ControllerView controller = {};
     bool never_served = false;  // it started on an empty volume, and has not served since
-    // These describe the desired state that it has stored. An older agent has no generation.
+    // These describe the desired state that it has stored.
     std::optional<int> generation = {};
     std::string desired_revision = {};
     CoordinatorPlacement placement = {};
     std::string fenced_coordinator = {};
     std::string unserved_certificate = {};  // why its JVM presents an outdated certificate
-    bool reloads_settings = true;           // as in its report
+    std::string agent_version = {};
     std::optional<std::chrono::milliseconds> canary_p99 = {};  // over the last 10 s
-    bool knows_pools = false;                                  // as in its report
     std::int64_t capacity_bytes = 0;                // of all its volumes; 0 if it is not known
     std::optional<std::string> drains_digest = {};  // as in its report
     // These three are as in its report.
@@ -104,18 +102,15 @@ struct NodeView {
         std::string reason;
         std::string next_step;
     };
-    std::vector<Condition> conditions = {};                    // the warnings of its agent
-    std::shared_ptr<const agent_api::Symptoms> symptoms = {};  // An older agent has none.
-    // These two are as in its report.
-    bool clears_checkpoints = true;
-    bool shares_listener_settings = true;
+    std::vector<Condition> conditions = {};  // the warnings of its agent
+    std::shared_ptr<const agent_api::Symptoms> symptoms = {};
     // Whether its replicas are in sync, and why not. See note_catch_up().
     enum class Sync : std::uint8_t { catching_up, in_sync, pushed_out };
     Sync sync = Sync::catching_up;
     std::optional<SteadyTime> caught_up = {};  // It was still catching up then.
     std::string stopped_for = {};              // See agent_api::stop_purpose().
-    bool stores_stop_purpose = false;
-    bool restart_helps = false;  // A requested restart gets past next_start_held.
+    bool restart_helps = false;                // A requested restart gets past next_start_held.
+    std::int64_t agent_pid = 0;
 };
 
 // The ports that the voters have announced in the metadata log.

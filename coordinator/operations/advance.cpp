@@ -6,7 +6,6 @@
 #include <array>
 
 #include "common/agent_api/dynamic_settings.hpp"
-#include "common/agent_api/old_versions.hpp"
 #include "coordinator/operations/canaries.hpp"
 #include "coordinator/operations/kinds.hpp"
 #include "coordinator/operations/replica_orders.hpp"
@@ -164,8 +163,6 @@ void note_answer(Attention& attention, const Order& order, const Result<OrderSta
     if (order.kind == OrderKind::store_settings) {
         attention.stored_settings.is_done = answer.has_value();
         attention.stored_settings.problem = answer ? "" : answer.error().message;
-        attention.stored_settings.has_old_agents =
-            !answer && agent_api::lacks_route(answer.error(), agent_api::kDynamicSettingsPath);
     }
     if ((order.kind == OrderKind::set || order.kind == OrderKind::try_settings) &&
         node != attention.nodes.end()) {

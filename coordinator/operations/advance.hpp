@@ -178,6 +178,7 @@ struct Attention {
         bool should_serve = false;             // It served in its turn, and nobody has stopped it.
         bool has_settings = false;             // Its broker confirmed them in the last answer.
         std::string settings_refusal;
+        std::int64_t agent_pid = 0;  // of the agent that an upgrade replaces
     };
     std::map<std::string, Node, std::less<>> nodes;
     MoveAttention moving;
@@ -201,7 +202,6 @@ struct Attention {
         std::size_t tries = 0;
         bool is_done = false;
         std::string problem;
-        bool has_old_agents = false;  // That is the problem.
     } stored_settings;
     std::size_t leaders_away = 0;  // at the last look
     SteadyTime leaders_moved{};    // when that was less than before

@@ -24,6 +24,7 @@ struct Kind {
     bool changes_desired_state = false;  // It changes the configuration or the members.
     bool renews_secrets = false;         // In Kubernetes, its restarts need new pods.
     bool runs_in_background = false;     // It neither blocks other operations nor waits for them.
+    bool allows_old_agents = false;      // It replaces agents, or makes a roll possible again.
     bool has_stages = false;
 };
 const Kind& row_of(OperationKind kind);

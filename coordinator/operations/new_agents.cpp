@@ -25,8 +25,16 @@ void order(const Operation& operation, const OperationNode& node, Attention::Nod
          .agent = operation.work.agent});
 }
 
-// Its report is younger than the order of which the new agent says that it is carried out.
-void finish(Operation& operation, OperationNode& node, const NodeView& seen, const Situation& now) {
+// Its report is younger than the order of which the agent says that it has ended.
+void finish(Operation& operation, OperationNode& node, const Attention::Node& attention,
+            const NodeView& seen, const Situation& now) {
+    if (!attention.refusal.empty()) {
+        // An agent that cannot use the binary stays. After a rollback, it is another process.
+        const bool has_rolled_back = attention.taken && seen.agent_pid != attention.agent_pid;
+        give_up(operation, now.wall, has_rolled_back ? kNodeFailed : kNodeRefused,
+                fmt::format("the agent of {} was not upgraded: {}", node.name, attention.refusal));
+        return;
+    }
     if (const auto why = why_jvm_was_lost(node.incarnation, seen.incarnation, seen.intent);
         !why.empty()) {
         give_up(operation, now.wall, kNodeFailed,
@@ -49,13 +57,12 @@ void look(Operation& operation, OperationNode& node, Attention& all, const Situa
         leave_out(operation, node, now.wall, "it is no longer part of the cluster");
         return;
     }
-    if (!attention.refusal.empty()) {
-        give_up(operation, now.wall, attention.taken ? kNodeFailed : kNodeRefused,
-                fmt::format("the agent of {} was not upgraded: {}", node.name, attention.refusal));
-        return;
+    if (!attention.sent) {
+        attention.agent_pid = seen->agent_pid;
     }
-    if (attention.obeyed && seen->heard && *seen->heard > *attention.sent) {
-        finish(operation, node, *seen, now);
+    const bool has_ended = attention.obeyed || !attention.refusal.empty();
+    if (has_ended && (!attention.taken || (seen->heard && *seen->heard > *attention.sent))) {
+        finish(operation, node, attention, *seen, now);
         return;
     }
     if (now.now - attention.moved >= operation.progress_deadline) {
@@ -68,7 +75,7 @@ void look(Operation& operation, OperationNode& node, Attention& all, const Situa
     step.waits.push_back({.code = "AGENT_STARTS",
                           .message = fmt::format("the agent of {} is being replaced", node.name),
                           .node = node.name});
-    if (!attention.obeyed) {
+    if (!has_ended) {
         order(operation, node, attention, now, step);
     }
 }

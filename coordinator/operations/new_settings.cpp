@@ -437,7 +437,7 @@ class Rollout {
         }
         step_.orders.clear();
         rollout_.is_undoing = false;
-        const auto outcome = outcome_of_undo(operation_, attention_.stored_settings, is_undone) +
+        const auto outcome = outcome_of_undo(operation_, is_undone) +
                              (is_undone ? note_on_failing_node(operation_, now_.view) : "");
         finish(members, Turn::waiting);
         if (is_undone) {

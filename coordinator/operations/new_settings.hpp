@@ -27,8 +27,7 @@ BrokerSettings settings_given(const OperationBook& book, std::string_view after 
 bool has_left_overrides(const Operation& operation);
 // The changes that take its overrides back. A value that was set by hand returns.
 agent_api::DynamicSettings undone_overrides(const SettingsRollout& rollout);
-std::string outcome_of_undo(const Operation& operation, const Attention::StoredSettings& stored,
-                            bool is_undone);
+std::string outcome_of_undo(const Operation& operation, bool is_undone);
 // Returns an addition to that text if a node in progress is still down.
 std::string note_on_failing_node(const Operation& operation, const ClusterView& view);
 // Asks the brokers' agents in turn to write the changes to the quorum, at most once a second.

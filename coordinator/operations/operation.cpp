@@ -117,7 +117,8 @@ PlannedRestarts planned_restarts(const Operation* operation) {
     PlannedRestarts planned{.operation = operation->id,
                             .does = row_of(operation->work.kind).turns.one,
                             .total = operation->nodes.size(),
-                            .nodes = {}};
+                            .nodes = {},
+                            .ends_jvms = row_of(operation->work.kind).turns.ends_jvm};
     auto place = static_cast<std::size_t>(
         std::ranges::count(operation->nodes, Turn::done, &OperationNode::turn));
     for (const auto& node : operation->nodes) {

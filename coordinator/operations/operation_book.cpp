@@ -171,12 +171,6 @@ Operation make_operation(const OperationRequest& request, const RollPlan& plan,
 
 }  // namespace
 
-bool has_subject_of(const Operation& operation, const OperationRequest& request) {
-    return operation.subject.empty()
-               ? operation.by == request.by && operation.reason == request.reason
-               : operation.subject == request.subject;
-}
-
 bool is_in_foreground(const Operation& operation) {
     return !is_over(operation.state) && !row_of(operation.work.kind).runs_in_background &&
            !is_stalled_maintenance(operation);

@@ -40,8 +40,6 @@ struct OperationRequest {
     std::vector<std::string> reset_keys = {};
 };
 
-// Whether it has the subject of the request. Operations of earlier releases have only a reason.
-bool has_subject_of(const Operation& operation, const OperationRequest& request);
 // Whether it is unfinished and can block other operations.
 bool is_in_foreground(const Operation& operation);
 // Its nodes make no progress after their start, so it lets a repair run.
@@ -52,6 +50,7 @@ struct Refusal {
     Error error;
     std::vector<Blocker> blockers;
     std::string operation;  // the one that is in the way
+    std::string api_advice = {};  // It tells a client of the HTTP API how to confirm the change.
 };
 
 // OPERATION_ACTIVE.

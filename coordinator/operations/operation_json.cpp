@@ -5,6 +5,7 @@
 
 #include <array>
 #include "common/base/json.hpp"
+#include "common/base/text.hpp"
 #include "coordinator/operations/roll_options_json.hpp"
 
 namespace ballast::coordinator {
@@ -223,6 +224,21 @@ Result<ClientCheck> read_client_check(const JsonView& view) {
     return check;
 }
 
+// At first, only the reason told what the coordinator had started an operation for. Every
+// journal and backup is read through here, and the next write stores the subject.
+void migrate_subject(Operation& operation) {
+    if (!operation.subject.empty()) {
+        return;
+    }
+    const auto words = split(operation.reason, ' ');
+    if (operation.by == "self-healing" && words.size() == 3) {  // "NODE is dead"
+        operation.subject = fmt::format("heal {}", words[0]);
+    } else if (operation.by == "declarations" && words.size() == 7) {
+        // "topic NAME is declared with COUNT replicas"
+        operation.subject = fmt::format("replicas {} {}", words[1], words[5]);
+    }
+}
+
 Result<std::chrono::seconds> read_seconds(const JsonView& view, const char* key) {
     TRY(const auto count, view.integer(key));
     return std::chrono::seconds{count};
@@ -350,6 +366,7 @@ Result<Operation> read_operation(std::string_view json) {
         TRY(operation.clients, read_client_check(check));
     }
     TRY(operation.subject, view.string_or("subject", ""));
+    migrate_subject(operation);
     TRY(operation.parent, view.string_or("parent", ""));
     TRY(operation.progress_deadline, read_seconds(view, "progress_deadline_seconds"));
     TRY(const auto state, view.string("state"));

@@ -1,9 +1,11 @@
 #include "coordinator/operations/outdated.hpp"
 
 #include <algorithm>
+#include "common/cluster/version_floor.hpp"
 #include "common/document/members.hpp"
 #include "coordinator/model/agentless_errors.hpp"
 #include "coordinator/operations/kinds.hpp"
+#include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/generations.hpp"
 
 namespace ballast::coordinator {
@@ -23,6 +25,20 @@ Result<void> check_may_act(OperationKind kind, const ClusterView& view) {
     }
     return row_of(kind).changes_desired_state ? check_state_current(view)
                                               : check_not_replaced(view);
+}
+
+Result<void> check_agent_version(const NodeView& node, const ClusterView& view) {
+    // A node that is down starts again with the installed agent.
+    return check_version_floor("the agent of " + node.name,
+                               is_fresh(view, node.heard) ? node.agent_version : "",
+                               view.own.deployment);
+}
+
+Result<void> check_agent_versions(OperationKind kind, const ClusterView& view) {
+    for (const auto& node : view.nodes) {
+        TRY_VOID(row_of(kind).allows_old_agents ? Result<void>() : check_agent_version(node, view));
+    }
+    return {};
 }
 
 bool is_based_on_older_state(const Operation& operation, const document::Document& current) {

@@ -13,6 +13,12 @@ namespace ballast::coordinator {
 // check_state_current().
 Result<void> check_may_act(OperationKind kind, const ClusterView& view);
 
+// Errors: as check_version_floor().
+Result<void> check_agent_version(const NodeView& node, const ClusterView& view);
+// Only the start of an operation needs this. One that has begun must be able to end, because it
+// would keep out the roll that replaces the agents.
+Result<void> check_agent_versions(OperationKind kind, const ClusterView& view);
+
 // Whether finishing the operation would undo a change that was made without it.
 bool is_based_on_older_state(const Operation& operation, const document::Document& current);
 // The cluster configuration to store once all nodes run `reached`, or nothing if the current one

@@ -165,11 +165,7 @@ net::awaitable<Result<OrderState>> send_order(agent_api::Agent& agent, const Ord
         co_return OrderState::done;
     }
     if (!order.dynamic.empty()) {
-        // An older agent can still restart its node, which is enough for a value in its file.
-        if (const auto sent = co_await send_dynamic(agent, order, limit);
-            !sent && sent.error().kind != ErrorKind::not_found) {
-            co_return std::unexpected(sent.error());
-        }
+        CO_TRY_VOID(co_await send_dynamic(agent, order, limit));
     }
     CO_TRY(const auto command,
            co_await agent_api::give(agent, to_command(order, epoch, decided), limit));

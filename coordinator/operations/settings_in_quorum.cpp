@@ -42,13 +42,10 @@ std::string note_on_failing_node(const Operation& operation, const ClusterView& 
     return {};
 }
 
-std::string outcome_of_undo(const Operation& operation, const Attention::StoredSettings& stored,
-                            bool is_undone) {
+std::string outcome_of_undo(const Operation& operation, bool is_undone) {
     const auto& document = operation.work.document;
     if (!is_undone) {
-        return fmt::format(
-            "the settings could not be taken back; {}see `ballast health` and `ballast drift`",
-            stored.has_old_agents ? "the agents are too old for that, so upgrade them, then " : "");
+        return "the settings could not be taken back; see `ballast health` and `ballast drift`";
     }
     if (!document.rollout.has_spread) {
         return "the settings were taken back, and no other broker got them";

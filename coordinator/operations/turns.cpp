@@ -60,7 +60,8 @@ namespace {
 
 void begin_batch(const Turns& turns, Operation& operation, Attention& attention,
                  const Situation& now, Step& step) {
-    if (now.now < attention.quiet_from) {
+    // A new agent takes nothing from the cluster, so it need not wait for earlier orders.
+    if (now.now < attention.quiet_from && operation.work.kind != OperationKind::agent_upgrade) {
         step.waits.push_back(
             {.code = "ORDERS_UNDER_WAY",
              .message = "the coordinator has just started, for example because nodes were added, "

@@ -42,7 +42,7 @@ Result<void> link_to_host(const ClusterFolder& folder, const ClusterFolder& home
 }
 
 Result<void> renew_from_host(const ClusterFolder& folder, WallTime now) {
-    // Earlier releases wrote no link.
+    // A restored directory has no link.
     const ClusterFolder home{read_file(host_link(folder))
                                  .value_or("/var/lib/ballast/" + folder.root.filename().string())};
     if (!has_current_coordinator(folder, home).value_or(false)) {

@@ -14,11 +14,6 @@ Result<bool> judge_birth(const ClusterView& view, Role role) {
             !node.silence.empty() && view.own.deployment != Deployment::kubernetes) {
             continue;
         }
-        // An agent of 0.2.0 on a host reports every broker as one that has served.
-        if (role == Role::zookeeper && node.role == Role::kafka && node.born && !node.symptoms &&
-            view.own.deployment != Deployment::kubernetes) {
-            continue;
-        }
         witnesses.push_back({.name = node.name,
                              .role = node.role,
                              .has_served = node.born,

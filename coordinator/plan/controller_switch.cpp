@@ -116,13 +116,6 @@ std::optional<Blocker> controller_switch_refusal(const document::Document& from,
             "in a change of its own. Otherwise, {}",
             remedy(view.own.deployment, Remedy::change_with_downtime)));
     }
-    for (const auto& node : view.nodes) {
-        if (node.heard && !(node.symptoms && node.symptoms->controller_ports)) {
-            return refusal(fmt::format("the agent of {} is too old for this change; first {}",
-                                       node.name,
-                                       remedy(view.own.deployment, Remedy::upgrade_agents)));
-        }
-    }
     return std::nullopt;
 }
 

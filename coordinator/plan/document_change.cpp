@@ -81,52 +81,8 @@ bool restarts_node(const DocumentChange::Difference& difference, const NodeView&
             is_for_controllers(difference.parts.key));
 }
 
-bool uses_new_listener_keys(const document::Document& document) {
-    return std::ranges::any_of(document.kafka.listeners, [](const document::Listener& listener) {
-        return !listener.certificates.empty() || !listener.brokers.empty() ||
-               listener.type == "clusterip";
-    });
-}
-
-// An older agent would accept these keys, but go on with the previous values.
-std::optional<Blocker> old_agent_blocker(const DocumentChange& change, const document::Document& to,
-                                         const ClusterView& view) {
-    for (const auto& difference : change.differences) {
-        const auto& key = difference.parts.key;
-        // Such an agent could not read the configuration at all.
-        const auto old = std::ranges::find_if(
-            view.nodes, [](const NodeView& node) { return node.heard && !node.symptoms; });
-        const bool is_new = key.starts_with("healing.slowBroker.") ||
-                            (key.starts_with("kafka.listeners") && uses_new_listener_keys(to));
-        if (is_new && old != view.nodes.end()) {
-            return Blocker{.code = "NOT_WHILE_IT_RUNS",
-                           .message = fmt::format(
-                               "{}: the agent of {} is too old for this key; first {}", key,
-                               old->name, remedy(view.own.deployment, Remedy::upgrade_agents)),
-                           .node = {}};
-        }
-        if (key != "logging.format" && !key.starts_with("metrics.") &&
-            std::ranges::count(kJavaKeys, key) == 0) {
-            continue;
-        }
-        for (const auto& node : view.nodes) {
-            if (!node.reloads_settings && restarts_node(difference, node)) {
-                return Blocker{
-                    .code = "NOT_WHILE_IT_RUNS",
-                    .message = fmt::format("{}: the agent of {} is too old to change this in a "
-                                           "rolling restart; first {}",
-                                           key, node.name,
-                                           remedy(view.own.deployment, Remedy::upgrade_agents)),
-                    .node = {}};
-            }
-        }
-    }
-    return std::nullopt;
-}
-
 std::optional<Blocker> listener_pair_blocker(const document::Document& from,
-                                             const document::Document& to,
-                                             const ClusterView& view) {
+                                             const document::Document& to) {
     const auto tiered = to.kafka.config.find(document::kRemoteLogListenerKey);
     if (from.security.replication_tls != to.security.replication_tls &&
         tiered != to.kafka.config.end() &&
@@ -137,17 +93,7 @@ std::optional<Blocker> listener_pair_blocker(const document::Document& from,
                            "set that key to a client listener",
                            document::kRemoteLogListenerKey)};
     }
-    const auto old = std::ranges::find_if(view.nodes, [](const NodeView& node) {
-        return node.heard && !node.shares_listener_settings;
-    });
-    if (old == view.nodes.end() || !needs_listener_pairs(from, to)) {
-        return std::nullopt;
-    }
-    return Blocker{.code = "NOT_WHILE_IT_RUNS",
-                   .message = fmt::format(
-                       "the agent of {} is too old for the settings of the inter-broker and "
-                       "controller listeners; first {}",
-                       old->name, remedy(view.own.deployment, Remedy::upgrade_agents))};
+    return std::nullopt;
 }
 
 bool is_about(const DocumentChange::Difference& difference, std::string_view setting) {
@@ -391,8 +337,8 @@ DocumentChange compare_documents(const document::Document& from, const document:
     }
     for (auto blocker :
          {protocol_blocker(from, to), version_blocker(from, to), zookeeper_blocker(from, to),
-          controller_switch_refusal(from, to, view), old_agent_blocker(change, to, view),
-          listener_pair_blocker(from, to, view), buffer_blocker(from, to, view)}) {
+          controller_switch_refusal(from, to, view),
+          listener_pair_blocker(from, to), buffer_blocker(from, to, view)}) {
         if (blocker) {
             change.refused.push_back(*std::move(blocker));
         }

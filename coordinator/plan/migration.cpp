@@ -47,9 +47,6 @@ void check_agents(const ClusterView& view, Blockers& refused) {
     for (const auto& node : view.nodes) {
         if (runs_kafka(node.role) && !is_fresh(view, node.heard)) {
             refused.push_back(not_heard(node));
-        } else if (runs_kafka(node.role) && !node.controllers) {
-            refused.push_back(
-                of_node("AGENT_TOO_OLD", node, "needs a newer agent; run `ballast agent upgrade`"));
         }
     }
 }

@@ -19,6 +19,7 @@ struct PlannedRestarts {
     std::size_t total = 0;                                  // nodes that have their turn in all
     std::map<std::string, std::size_t, std::less<>> nodes;  // in hand, each with its place: 4 of 6
     std::optional<Finding> trouble = {};  // the operation is halted or makes no progress
+    bool ends_jvms = false;               // Other stops are refused meanwhile.
 
     bool contains(const NodeView& node) const { return nodes.contains(node.name); }
 };

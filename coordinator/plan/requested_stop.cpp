@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "coordinator/plan/controller_rule.hpp"
 #include "coordinator/plan/ensemble.hpp"
@@ -74,12 +75,7 @@ bool has_node_just_started(const ClusterView& view) {
            });
 }
 
-void add_consent(const ClusterView& view, const StopRequest& request, std::size_t command_end,
-                 std::string& advice) {
-    const auto verdict = judge_requested_stop(view, request);
-    if (verdict.stop.answer == Answer::yes) {
-        return;
-    }
+void add_consent(const StopVerdict& verdict, std::size_t command_end, std::string& advice) {
     const auto& harm = verdict.stop.blockers.front().message;
     advice.insert(command_end, verdict.is_excusable ? " --allow-unavailable" : " --force");
     advice = verdict.is_excusable
@@ -87,7 +83,25 @@ void add_consent(const ClusterView& view, const StopRequest& request, std::size_
                  : fmt::format(
                        "{} cannot be stopped safely now ({}), so resolve that first if you can. "
                        "Otherwise, {}",
-                       request.nodes.front(), harm, advice);
+                       verdict.stop.nodes.front(), harm, advice);
+}
+
+// No flag overrides a hold, and --force would stop a node beside those of the operation.
+void complete_advice(ClusterView view, const StopRequest& request, std::string_view operation,
+                     std::size_t command_end, std::string& advice) {
+    auto& node = *std::ranges::find(view.nodes, request.nodes.front(), &NodeView::name);
+    const bool is_on_hold = std::exchange(node.on_hold, false);
+    const auto verdict = judge_requested_stop(view, request);
+    if (verdict.stop.answer != Answer::yes) {
+        add_consent(verdict, command_end, advice);
+    }
+    if (is_on_hold) {
+        advice = fmt::format("end the hold with `ballast node release {}`; {}", node.name, advice);
+    }
+    if (!operation.empty() && !verdict.is_harmless) {
+        advice =
+            fmt::format("first run `ballast operations pause {} --wait`; {}", operation, advice);
+    }
 }
 
 }  // namespace
@@ -140,7 +154,8 @@ StopVerdict judge_requested_stop(const ClusterView& view, const StopRequest& req
     return verdict;
 }
 
-void add_consents_to_advice(const ClusterView& view, std::vector<Finding>& findings) {
+void add_consents_to_advice(const ClusterView& view, std::vector<Finding>& findings,
+                            std::string_view operation) {
     for (auto& finding : findings) {
         for (const bool restarts : {false, true}) {
             const auto command = fmt::format("ballast node {} ", restarts ? "restart" : "stop");
@@ -153,7 +168,8 @@ void add_consents_to_advice(const ClusterView& view, std::vector<Finding>& findi
                 std::min(finding.next_step.find_first_of(" `", begin), finding.next_step.size());
             if (const auto name = finding.next_step.substr(begin, end - begin);
                 find_node(view, name) != nullptr) {
-                add_consent(view, {.nodes = {name}, .restarts = restarts}, end, finding.next_step);
+                complete_advice(view, {.nodes = {name}, .restarts = restarts}, operation, end,
+                                finding.next_step);
             }
         }
     }

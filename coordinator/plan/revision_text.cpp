@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "common/base/marked_text.hpp"
 #include "common/base/text.hpp"
 
 namespace ballast {
@@ -19,11 +20,9 @@ std::string revision_text(int number, std::string_view more, std::string_view te
                        : fmt::format("{}{}{}\n{}", kFirstWords, number, more, text);
 }
 
-int revision_named_in(std::string_view text) {
-    constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
-    if (text.starts_with(kByteOrderMark)) {
-        text.remove_prefix(kByteOrderMark.size());
-    }
+int revision_named_in(std::string_view file) {
+    const auto unmarked = without_mark(file);
+    std::string_view text(unmarked);
     if (!text.starts_with(kFirstWords)) {
         return 0;
     }

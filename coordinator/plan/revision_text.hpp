@@ -11,6 +11,6 @@ namespace ballast {
 std::string revision_text(int number, std::string_view more, std::string_view text);
 
 // 0: its first line names none.
-int revision_named_in(std::string_view text);
+int revision_named_in(std::string_view file);
 
 }  // namespace ballast

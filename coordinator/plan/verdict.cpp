@@ -474,7 +474,7 @@ Health judge(const ClusterView& view, const PlannedRestarts& planned) {
     advise_on_maintenance(view, found);
     std::ranges::move(find_client_errors(view), std::back_inserter(found));
     excuse_planned(planned, found);
-    add_consents_to_advice(view, found);
+    add_consents_to_advice(view, found, planned.ends_jvms ? planned.operation : "");
     Health health{
         .findings = tell_planned(view, planned),
         .restart_blockers = view.nodes.empty() ? missing_facts(view) : restart_blockers(view)};

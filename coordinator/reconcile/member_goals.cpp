@@ -158,27 +158,6 @@ Result<void> check_migration_plan(const MigrationPlan& plan) {
                 std::ranges::all_of(plan.refused, &Blocker::unknown) ? "NOT_KNOWN" : "NOT_SAFE");
 }
 
-// An older agent would refuse every configuration that has a pool.
-Result<void> check_agents_know_pools(const ClusterView& view) {
-    for (const auto& node : view.nodes) {
-        if (!node.heard) {
-            return fail(ErrorKind::refused,
-                        fmt::format("the agent of {} does not respond, so it is not known to "
-                                    "support broker pools",
-                                    node.name),
-                        "NOT_KNOWN");
-        }
-        if (!node.knows_pools) {
-            return fail(
-                ErrorKind::refused,
-                fmt::format("the agent of {} is too old for broker pools; first {}", node.name,
-                            remedy(Deployment::kubernetes, Remedy::upgrade_agents)),
-                "NOT_SAFE");
-        }
-    }
-    return {};
-}
-
 // No reassignment can be planned before the new brokers exist, but their number is known.
 Result<void> check_replicas_fit(const ClusterView& view, int brokers) {
     if (!has_fresh_metadata(view)) {
@@ -233,9 +212,6 @@ Result<Goal> pools_goal(Goal goal, const document::Document& present, const Clus
     }
     TRY_VOID(check_voters_stay(goal, present, view));
     TRY_VOID(plan_split(goal, present, view, instances));
-    if (goal.pools->before.empty()) {
-        TRY_VOID(check_agents_know_pools(view));
-    }
     if (moves_between_pools(goal)) {
         TRY_VOID(check_replicas_fit(view, goal.replicas));
     }

@@ -204,12 +204,6 @@ std::string why_copy_would_stay(const ClusterView& view, const Goal& goal,
                                 const ReplacedReplica& replica, std::size_t in_sync,
                                 bool has_eligible_leaders) {
     const auto& name = goal.nodes.front();
-    if (const auto* const node = find_node(view, name);
-        node != nullptr && !node->clears_checkpoints) {
-        return fmt::format(
-            "the agent of {} is too old, and deleted keys could return with its new copy; first {}",
-            name, remedy(view.own.deployment, Remedy::upgrade_agents));
-    }
     if (const auto quorum = ensemble_of(view, Role::kafka);
         quorum.wanted - 1 < quorum.majority() && std::ranges::count(quorum.members, name) > 0) {
         return fmt::format(

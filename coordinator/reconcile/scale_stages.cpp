@@ -6,6 +6,7 @@
 #include "common/base/text.hpp"
 #include "common/document/migration.hpp"
 #include "common/document/protocol_version.hpp"
+#include "coordinator/operations/incomplete.hpp"
 #include "coordinator/operations/pool_change.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
@@ -71,6 +72,18 @@ Decision fill_new_brokers(const StageInput& input) {
     return input.operation.by == kByChart || input.goal.pools
                ? run_child(input, reassignment(input.goal), kUnattended)
                : run_child(input, reassignment(input.goal));
+}
+
+// The items of a skipped stage make the operation incomplete.
+Decision leave_undone(const std::string& what) {
+    return {.verb = Decision::Verb::skip, .message = what, .items = {what}};
+}
+
+Decision rebalance_onto_new_brokers(const StageInput& input) {
+    const auto moved = fill_new_brokers(input);
+    return moved.is_done() && input.child != nullptr && input.child->code == kIncomplete
+               ? leave_undone(fmt::format("{} {}", input.child->id, input.child->message))
+               : moved;
 }
 
 // Brokers that this operation has stopped may have the only replica of a new topic. One that does
@@ -139,8 +152,9 @@ Decision unregister_controllers(const StageInput& input) {
     if (!input.seen.instances.can_scale()) {
         return Decision::skip();
     }
-    return perform(input, {.name = kUnregisterControllers, .nodes = input.goal.leaving},
-                   "unregistering the controllers");
+    const auto asked = perform(input, {.name = kUnregisterControllers, .nodes = input.goal.leaving},
+                               "unregistering the controllers");
+    return asked.is_done() && !asked.items.empty() ? leave_undone(join(asked.items, "; ")) : asked;
 }
 
 Decision unregister_brokers(const StageInput& input) {
@@ -171,8 +185,7 @@ Decision roll_found_nodes(const StageInput& input, std::string_view action,
     return run_child(input, std::move(roll), patience);
 }
 
-// A restart that would make a partition unavailable is left to the operator. The items of a skipped
-// stage make the operation incomplete.
+// A restart that would make a partition unavailable is left to the operator.
 Decision skip_if_refused(const StageInput& input, const Decision& roll, const std::string& notice) {
     if (roll.verb != Decision::Verb::fail || input.child != nullptr) {
         return roll;
@@ -275,7 +288,7 @@ std::vector<Stage> broker_stages(const Goal& goal) {
         stages.push_back(kDefaults);
     }
     if (goal.leaving.empty() && goal.rebalance) {
-        stages.push_back({"rebalance", "move replicas to the new brokers", fill_new_brokers});
+        stages.push_back({"rebalance", "move replicas to the new brokers", rebalance_onto_new_brokers});
     }
     return stages;
 }

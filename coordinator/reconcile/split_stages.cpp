@@ -160,15 +160,6 @@ Result<void> check_split_may_begin(const Goal& goal, const ClusterView& view,
                     "leaving combined mode restarts every broker, but " + blockers.front().message,
                     std::ranges::any_of(blockers, &Blocker::unknown) ? "NOT_KNOWN" : "NOT_SAFE");
     }
-    for (const auto& node : view.nodes) {
-        // Pools came with the first release whose agents can read `controllers.split`.
-        if (!node.knows_pools) {
-            return fail(
-                ErrorKind::refused,
-                fmt::format("the agent of {} is too old to leave combined mode; first {}",
-                            node.name, remedy(view.own.deployment, Remedy::upgrade_agents)));
-        }
-    }
     return check_split_downtime(goal, view);
 }
 

@@ -227,10 +227,7 @@ Result<std::string_view> body_of_backup(std::string_view bytes) {
     if (bytes.size() < kHeaderBytes) {
         return truncated_backup(bytes.size());
     }
-    std::uint64_t size = 0;
-    for (const char byte : bytes.substr(kBodySizeAt, kBodySizeBytes)) {
-        size = size << 8U | static_cast<unsigned char>(byte);
-    }
+    const auto size = from_big_endian(bytes.substr(kBodySizeAt, kBodySizeBytes));
     if (size > kLargestBackup) {
         return damaged_backup(fmt::format("it claims more than {} MiB", kLargestBackup >> 20U));
     }

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <fstream>
 
+#include "common/base/bytes.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 
@@ -16,11 +17,7 @@ constexpr std::size_t kLengthSize = 4;
 
 // A jute length: four bytes, the highest first.
 std::size_t length_at(std::string_view bytes, std::size_t at) {
-    std::size_t length = 0;
-    for (const char byte : bytes.substr(at, kLengthSize)) {
-        length = length << 8U | static_cast<unsigned char>(byte);
-    }
-    return length;
+    return from_big_endian(bytes.substr(at, kLengthSize));
 }
 
 // {"version":"1","id":"..."}, as kafka.zk.ClusterIdZNode writes it.

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <array>
-#include <vector>
 
 #include "common/base/display_width.hpp"
 #include "common/base/files.hpp"
@@ -26,17 +25,6 @@ Result<void> record_version(const std::filesystem::path& file, std::string_view 
 }
 
 }  // namespace
-
-bool is_newer_version(std::string_view one, std::string_view other) {
-    const auto numbers = [](std::string_view text) {
-        std::vector<std::int64_t> parts;
-        for (const auto part : split(text, '.')) {
-            parts.push_back(parse_integer(part).value_or(0));
-        }
-        return parts;
-    };
-    return numbers(one) > numbers(other);
-}
 
 Error downgrade_refusal(std::string_view fact, std::string_view newer, std::string_view command) {
     return {ErrorKind::refused,

@@ -11,9 +11,6 @@
 
 namespace ballast {
 
-// Compares versions such as 0.4.10 by their numbers.
-bool is_newer_version(std::string_view one, std::string_view other);
-
 // Returns an empty text if the directory has no record, as after 0.3.0.
 std::string newest_version(const ClusterFolder& folder);
 

@@ -102,7 +102,7 @@ net::awaitable<void> start_reassignment(const DeclarationParts& parts, Declarati
         const auto subject = request.reason + ", ";
         const auto& all = parts.book.all();
         const auto last = std::find_if(all.rbegin(), all.rend(), [&](const Operation& operation) {
-            return has_subject_of(operation, request);
+            return operation.subject == request.subject;
         });
         if (last != all.rend() && last->state == OperationState::cancelled) {
             // An earlier release started it, or the coordinator ended before it recorded the start.

@@ -71,7 +71,7 @@ std::string advice_for_dead(const ClusterView& view, const NodeView& dead) {
 const Operation* last_healing(const OperationBook& book, const OperationRequest& request,
                               WallTime since) {
     for (const auto& operation : book.all() | std::views::reverse) {
-        if (has_subject_of(operation, request) && operation.ended.value_or(since) >= since) {
+        if (operation.subject == request.subject && operation.ended.value_or(since) >= since) {
             return &operation;
         }
     }

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "common/agent_api/old_versions.hpp"
 #include "common/base/json.hpp"
 #include "coordinator/plan/evidence.hpp"
 
@@ -33,9 +32,7 @@ boost::asio::awaitable<Result<agent_api::DynamicSettings>> ask_stored_settings(
             CO_TRY(const auto root, parse_json(*answer));
             co_return agent_api::read_dynamic_settings(root);
         }
-        problem = agent_api::lacks_route(answer.error(), agent_api::kDynamicSettingsPath)
-                      ? "the agent of " + broker.name + " is too old; upgrade the agents first"
-                      : broker.name + ": " + answer.error().message;
+        problem = broker.name + ": " + answer.error().message;
     }
     co_return fail(ErrorKind::unreachable, "the stored dynamic settings cannot be read: " + problem,
                    "BROKER_DOWN");

@@ -15,15 +15,14 @@
 namespace ballast::coordinator {
 namespace {
 
-// These say that the broker is busy or old, or that an agent is old, and not that it has a fault.
+// These say that the broker is busy or old, and not that it has a fault.
 bool is_no_fault(const ReadFailure& failure) {
-    constexpr std::array<std::string_view, 8> kErrors{"COORDINATOR_LOAD_IN_PROGRESS",
+    constexpr std::array<std::string_view, 7> kErrors{"COORDINATOR_LOAD_IN_PROGRESS",
                                                       "REBALANCE_IN_PROGRESS",
                                                       "REQUEST_TIMED_OUT",
                                                       "THROTTLING_QUOTA_EXCEEDED",
                                                       "UNSTABLE_OFFSET_COMMIT",
                                                       "UNSUPPORTED_VERSION",
-                                                      "API_NOT_ALLOWED",
                                                       ""};
     // LOG_DIR_OFFLINE reports this one.
     const bool is_offline_directory =

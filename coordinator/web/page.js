@@ -97,7 +97,6 @@ if (loginSecret && loginName.startsWith("ballast_session")) {
   history.replaceState(null, "", location.pathname);
 }
 
-// "page": a login of before there were such secrets needs none.
 function pageSecret() {
   const cluster = latest.snapshot ? latest.snapshot.health.cluster : "";
   return localStorage.getItem(`ballast_session_${cluster}`) || "page";

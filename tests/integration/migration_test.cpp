@@ -221,7 +221,8 @@ TEST_F(Migration, OutlivesKillsInEachPhaseAndGoesOnToKafka4) {
             run({"upgrade", "revert", "--wait"});
             run({"upgrade", "--to", "4.4.0", "--wait"});
         }
-        EXPECT_THAT(run({"upgrade", "finalize"}), HasSubstr("replicas.version stays disabled"));
+        EXPECT_THAT(run({"upgrade", "finalize", "--yes"}),
+                    HasSubstr("replicas.version stays disabled"));
         EXPECT_THAT(run({"upgrade", "finalize", "--eligible-leaders", "--yes"}),
                     HasSubstr("replicas.version: 0 -> 1"));
     });

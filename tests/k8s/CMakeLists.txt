@@ -16,9 +16,6 @@ foreach(name platform upgrade)
       RUN_SERIAL TRUE TIMEOUT 2700 SKIP_RETURN_CODE 77 ENVIRONMENT QUORUM=${quorum})
   endforeach()
 endforeach()
-add_test(NAME kubernetes.pools.older_releases COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/pools_test.sh)
-set_tests_properties(kubernetes.pools.older_releases PROPERTIES LABELS "kubernetes;slow" RUN_SERIAL TRUE
-  TIMEOUT 2700 SKIP_RETURN_CODE 77 ENVIRONMENT RELEASE=d967b7d8)
 add_test(NAME kubernetes.install COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/install_test.sh)
 set_tests_properties(kubernetes.install PROPERTIES LABELS "kubernetes;slow;subset" PROCESSORS 2
   TIMEOUT 1200 SKIP_RETURN_CODE 77)

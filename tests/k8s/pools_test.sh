@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
-# Upgrades the release of ab3e404b, and moves its data to a broker pool with two volumes, slowly enough for
-# Helm to time out, a broker to be evicted and the move to be cancelled. With RELEASE, it only upgrades that
-# commit and a release without pools.
+# Upgrades the previous release, and moves its data to a broker pool with two volumes, slowly enough for
+# Helm to time out, a broker to be evicted and the move to be cancelled.
 # The exit code is 77, "skipped", without root or where tests/k8s/build was not run.
 # shellcheck disable=SC2317  # functions that are called by their names
 set -euo pipefail
@@ -11,7 +10,6 @@ source "$here/rig.sh"
 # shellcheck source=tests/k8s/release.sh
 source "$here/release.sh"
 steps=(released move restored renamed old_image removal heap uninstall fresh)
-[ -z "${RELEASE:-}" ] || steps=(released old_agents)
 pods=5
 base=(--values "$here/cluster_test.yaml" --set 'kafka.version=4.4.0,controllers.replicas=1')
 values=("${base[@]}" --set kafka.replicas=2
@@ -24,7 +22,7 @@ pool=(--set 'kafka.replicas=0,operations.throttle=400KB/s'
 
 released() {
   local processes password
-  install_release_of "${RELEASE:-ab3e404b}" 4.4.0
+  install_release_of 487a5672 4.4.0
   check "the released cluster is ready" ready
   # shellcheck disable=SC2016  # for the shell in the pod
   check "it has two dozen topics" kube exec deploy/demo-coordinator -- \
@@ -38,19 +36,6 @@ released() {
   check "the next upgrade switches to server-side apply" helm_waits upgrade --server-side=true
   check "the user has the same password" test "$password" = "$(password_of billing)"
   check "no JVM has restarted" test "$(wc -l <<<"$processes") $processes" = "4 $(jvms)"
-}
-
-old_agents() {
-  remove_release
-  pods=5
-  values=("${base[@]}")
-  install_release_of 88ed39e3 4.4.0
-  check "the cluster of 88ed39e3 is ready" ready
-  helm_demo upgrade "${values[@]}" "${pool[@]}"
-  check "a pool is refused while the agents are old" health_tells 'too old for broker pools'
-  check "and can be taken back" helm_waits upgrade
-  check "a roll upgrades the agents" ballast roll --allow-unavailable --wait
-  check "the cluster is healthy" settled
 }
 
 brokers() {
@@ -181,7 +166,7 @@ renamed() {
     sleep 0.2
   done >"$work/outside" 2>&1 &
   client=$!
-  # The first sync after an upgrade from 0.2.0 removes the selectors that its chart had set.
+  # The manifests have no selectors, so a sync can remove them.
   kube scale deployment demo-coordinator --replicas 0 >/dev/null
   kube patch service demo-kafka-external-{20,21,22} --patch '{"spec": {"selector": null}}' >/dev/null
   check "a renamed pool is applied without Helm's guard" apply_template --set 'kafka.pools[0].name=big'

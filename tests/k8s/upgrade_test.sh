@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
-# Upgrades the release of commit RELEASE as the manual describes it, and rolls back to it after steps
-# that cannot be undone, while clients write and read. QUORUM is kraft or zookeeper. The exit code is
-# 77, "skipped", if tests/k8s/build was not run.
+# Upgrades the previous release as the manual describes it, rolls back and upgrades again, while clients
+# write and read. QUORUM is kraft or zookeeper. The exit code is 77, "skipped", if tests/k8s/build was not run.
 # shellcheck disable=SC2317  # functions that are called by their names
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -15,33 +14,21 @@ values=(--values "$here/cluster_test.yaml" --set 'kafka.config.offsets\.topic\.n
   --set-json 'kafka.listeners=[{"name":"login","port":9095,"type":"internal","tls":true,"authentication":"scram-sha-512"}]')
 if [ "${QUORUM:=zookeeper}" = kraft ]; then
   steps=(install_released take_over finalized_kafka rollback_to_released_image)
-  : "${RELEASE:=78d02b06}"
   other_kafka=4.4.0
   values+=(--set zookeeper.replicas=0)
   pods=4
 else
-  steps=(install_released take_over rollback_of_migration)
-  : "${RELEASE:=65c573c}"
+  steps=(install_released take_over rollback_over_new_agents)
   other_kafka=
   values+=(--set zookeeper.replicas=1)
   pods=5
 fi
 
 install_released() {
-  install_release_of "$RELEASE" 3.9.2
+  install_release_of 487a5672 3.9.2
   check "the released cluster is ready" ready
   check "and healthy" settled
   check "it has a user" ballast user create billing
-}
-
-upgrade() {
-  local coordinator=(kube exec -i deploy/demo-coordinator -c coordinator --)
-  [ "$RELEASE" = 65c573c ] || { helm_waits upgrade; return; }
-  "${coordinator[@]}" tar -C /data/ballast/demo -cf - users >"$work/users.tar" </dev/null &&
-    helm_demo upgrade "${values[@]}" &&
-    "${coordinator[@]}" mkdir /data/import </dev/null &&
-    "${coordinator[@]}" tar -C /data/import -xf - <"$work/users.tar" &&
-    ballast secrets import --from /data/import
 }
 
 take_over() {
@@ -49,7 +36,7 @@ take_over() {
   start_clients
   processes=$(jvms)
   password=$(password_of billing)
-  check "the chart is upgraded" upgrade
+  check "the chart is upgraded" helm_waits upgrade
   kube delete pod --selector "$cluster,app.kubernetes.io/component=coordinator" >/dev/null
   ready >/dev/null
   check "the next coordinator has the same password" test "$password" = "$(password_of billing)"
@@ -78,20 +65,13 @@ rollback_to_released_image() {
   check "clients notice nothing" clients_noticed_nothing
 }
 
-rollback_of_migration() {
-  local before
-  pods=8
+rollback_over_new_agents() {
   start_clients
-  check "controllers start beside ZooKeeper" helm_waits upgrade --set controllers.replicas=3
-  check "the brokers migrate to them" ballast migrate kraft
-  check "clients notice nothing" clients_noticed_nothing
-  start_clients
-  before=$(node_uids)
-  check "Helm rolls back to the released chart, which has no controllers" in_node helm rollback demo 1 --no-hooks --wait
-  check "its coordinator refuses the configuration" health_tells DOCUMENT_
-  check "no pod has ended" test "$before" = "$(node_uids)"
-  check "an upgrade repairs the release" helm_waits upgrade --set controllers.replicas=3
-  drain_with demo-kafka-0 demo-controller-101
+  check "a roll gives the brokers the new agent" ballast roll --role kafka --wait
+  check "Helm rolls back to the released chart" in_node helm rollback demo 1 --wait
+  check "whose coordinator finds the cluster healthy" settled
+  check "and manages topics through the new agents" ballast topic create last --partitions 2
+  check "the chart is upgraded again" helm_waits upgrade
   check "clients notice nothing" clients_noticed_nothing
 }
 

@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "common/base/text.hpp"
+#include "common/base/utf8.hpp"
 
 namespace ballast::agent::metrics {
 namespace {
@@ -25,22 +26,6 @@ constexpr std::string_view kSpecial = "\\^$.|?*+()[]{}";
 constexpr std::string_view kSharedEscapes = "tnrfaedDhHsSvVwW";
 // Those that stand only outside of a class.
 constexpr std::string_view kOutsideEscapes = "bBAGZzRX";
-
-std::string utf8(std::uint32_t code) {
-    const auto byte = [](std::uint32_t bits) { return static_cast<char>(bits); };
-    if (code < 0x80) {
-        return {byte(code)};
-    }
-    if (code < 0x800) {
-        return {byte(0xC0U | (code >> 6U)), byte(0x80U | (code & 0x3FU))};
-    }
-    if (code < 0x10000) {
-        return {byte(0xE0U | (code >> 12U)), byte(0x80U | ((code >> 6U) & 0x3FU)),
-                byte(0x80U | (code & 0x3FU))};
-    }
-    return {byte(0xF0U | (code >> 18U)), byte(0x80U | ((code >> 12U) & 0x3FU)),
-            byte(0x80U | ((code >> 6U) & 0x3FU)), byte(0x80U | (code & 0x3FU))};
-}
 
 class Translator {
   public:
@@ -74,12 +59,10 @@ class Translator {
 
     // One character of the text with all its bytes.
     std::string_view next_character() {
-        auto end = at_ + 1;
-        while (end < in_.size() && (static_cast<unsigned char>(in_[end]) & 0xC0U) == 0x80) {
-            ++end;
-        }
-        const auto character = in_.substr(at_, end - at_);
-        at_ = end;
+        auto rest = in_.substr(at_);
+        take_code_point(rest);
+        const auto character = in_.substr(at_, in_.size() - at_ - rest.size());
+        at_ += character.size();
         return character;
     }
 
@@ -131,7 +114,9 @@ class Translator {
         if (!code || *code > 0x10FFFF || (*code >= 0xD800 && *code < 0xE000)) {
             return refuse("invalid character code", "write \\x41, \\x{1F600}, \\u00E9 or \\0101");
         }
-        return quoted(utf8(*code), in_class);
+        std::string character;
+        append_utf8(character, *code);
+        return quoted(character, in_class);
     }
 
     Result<void> numbered_character(char kind, bool in_class) {

@@ -79,11 +79,8 @@ Result<void> read_history(const Json::Value& root, AppliedRecord& record) {
         TRY(const auto acl, read_allow_acl(words));
         record.removed_acls[acl_path(acl)] = acl;
     }
-    constexpr std::size_t kMostRemovedBefore = 2'000;  // 0.2.0 dropped the older ones silently.
-    TRY(record.has_dropped,
-        view.boolean_or("has_dropped", record.removed.size() >= kMostRemovedBefore));
-    TRY(record.doubts_grants,
-        view.boolean_or("doubts_grants", record.has_dropped || !record.gap.empty()));
+    TRY(record.has_dropped, view.boolean_or("has_dropped", true));
+    TRY(record.doubts_grants, view.boolean_or("doubts_grants", true));
     for (const auto& [name, member] : kRecordSets) {
         if (!view.has(name)) {
             return fail(ErrorKind::invalid, std::string(name) + " is missing");
@@ -187,9 +184,7 @@ Result<AppliedRecord> parse_applied_record(std::string_view text) {
     TRY(auto objects, coordinator::parse_inventory(to_json(root["objects"])));
     AppliedRecord record{.objects = std::move(objects),
                          .deleted = {deleted.begin(), deleted.end()}};
-    if (view.has("digest")) {
-        TRY_VOID(read_history(root, record));
-    }
+    TRY_VOID(read_history(root, record));
     return record;
 }
 

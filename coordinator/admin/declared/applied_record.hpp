@@ -41,8 +41,7 @@ struct AppliedRecord {
     // The finished deletions whose marks are still declared: "topic orders", "user billing".
     std::set<std::string> deleted;
 
-    // The digests of the declarations that the record belongs to, and of the ones before. Format 4
-    // has only the members above.
+    // The digests of the declarations that the record belongs to, and of the ones before.
     std::string digest = {};
     std::string previous_digest = {};
     Standing standing = Standing::current;
@@ -79,7 +78,7 @@ struct AppliedRecord {
 };
 
 std::string record_text(const AppliedRecord& record);
-// Errors: invalid.
+// A stored record needs migrated_record() first. Errors: invalid.
 Result<AppliedRecord> parse_applied_record(std::string_view text);
 
 }  // namespace ballast

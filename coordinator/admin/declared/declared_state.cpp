@@ -60,7 +60,7 @@ Result<DeclaredState> DeclaredState::load(DeclarationStore& store,
         const bool is_expected =
             is_recorded && expected != nullptr && body == document::to_yaml(*expected);
         state.declared = is_expected ? *expected : parse_declarations(*file, kDeclarationsFile);
-        state.match_file(is_recorded, has_record, sha256_hex(body));
+        state.match_file(is_recorded, has_record);
     } else if (has_record && state.record.digest != digest_of({})) {
         state.declared = fail(ErrorKind::not_found, "the applied declarations are not stored");
     }
@@ -85,8 +85,7 @@ void DeclaredState::distrust() {
     record.accepts_marks_until = 0;
 }
 
-// Up to 0.3.0, a value such as "7d" was stored as it is, so the text can have another digest.
-void DeclaredState::match_file(bool needs_record, bool has_record, const std::string& text_digest) {
+void DeclaredState::match_file(bool needs_record, bool has_record) {
     if (!declared) {
         if (record.digest.empty() && record.gap.empty()) {
             distrust();
@@ -94,10 +93,10 @@ void DeclaredState::match_file(bool needs_record, bool has_record, const std::st
         return;
     }
     const auto digest = digest_of(*declared);
-    if (digest == record.digest || text_digest == record.digest) {
+    if (digest == record.digest) {
         return;
     }
-    if (digest == record.previous_digest || text_digest == record.previous_digest) {
+    if (digest == record.previous_digest) {
         // An apply was interrupted between its two writes.
         record.standing = Standing::outdated;
         record.accepts_marks_until = 0;

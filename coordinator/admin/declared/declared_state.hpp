@@ -63,7 +63,7 @@ class DeclaredState {
 
     Result<void> write_what_fits();
     void distrust();
-    void match_file(bool needs_record, bool has_record, const std::string& text_digest);
+    void match_file(bool needs_record, bool has_record);
 };
 
 // Ends the overrides whose declarations have changed.

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "coordinator/state/declarations_file.hpp"
+#include "coordinator/state/directory_migration.hpp"
 #include "coordinator/state/helm_release.hpp"
 #include "coordinator/state/owned_files.hpp"
 
@@ -72,6 +73,9 @@ Result<void> check_not_declared(const ClusterFolder& folder,
 Result<std::unique_ptr<DeclarationStore>> open_declarations(const AdminCluster& cluster,
                                                             StoreUse use) {
     constexpr std::chrono::seconds kLongestWait{45};
+    if (!cluster.applied_declarations) {  // No coordinator may have opened the directory yet.
+        TRY_VOID(migrate_cluster_directory(cluster.folder));
+    }
     std::optional<FileLock> lock;
     if (use == StoreUse::changes) {
         TRY_VOID(make_folders(cluster.folder.coordinator().root, kPrivateFolder));

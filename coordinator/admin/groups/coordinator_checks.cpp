@@ -7,6 +7,7 @@
 #include <numeric>
 
 #include "common/base/units.hpp"
+#include "common/base/utf8.hpp"
 #include "common/kafka/describe_log_dirs.hpp"
 #include "common/kafka/list_transactions.hpp"
 #include "coordinator/admin/groups/end_offsets.hpp"
@@ -20,18 +21,8 @@ constexpr const char* kTransactionTopic = "__transaction_state";
 // Java's String.hashCode(), which works on UTF-16.
 std::int32_t java_hash(std::string_view utf8) {
     std::uint32_t hash = 0;
-    for (std::size_t at = 0; at < utf8.size();) {
-        std::uint32_t point = static_cast<unsigned char>(utf8[at++]);
-        unsigned more = point >= 0xF0 ? 3 : point >= 0xE0 ? 2 : point >= 0xC0 ? 1 : 0;
-        point &= more == 0 ? 0xFFU : 0x3FU >> more;
-        for (; more > 0 && at < utf8.size(); --more) {
-            point = point << 6U | (static_cast<unsigned char>(utf8[at++]) & 0x3FU);
-        }
-        if (point > 0xFFFF) {
-            hash = 31 * hash + 0xD800 + ((point - 0x10000) >> 10U);
-            point = 0xDC00 + (point & 0x3FFU);
-        }
-        hash = 31 * hash + point;
+    for (const char16_t unit : to_utf16(utf8)) {
+        hash = 31 * hash + unit;
     }
     return static_cast<std::int32_t>(hash);
 }

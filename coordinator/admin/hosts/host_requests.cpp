@@ -405,8 +405,6 @@ Result<AdminAnswer> request_update(const AdminCluster& cluster, const AdminReque
     stored["at"] = to_rfc3339(SystemClock().wall());
     TRY_VOID(
         write_file_durably(update_request_file(cluster.folder), to_json(stored), kPrivateFile));
-    std::error_code ignored;  // After a downgrade to 0.3.0, its request would be obeyed again.
-    std::filesystem::remove(cluster.folder.coordinator().run() / "update-to", ignored);
     return AdminAnswer{.body = request.body, .event = "asked the hosts to run Ballast " + wanted};
 }
 

@@ -71,9 +71,8 @@ Result<void> check_credentials(const ClientConfigOptions& options,
     }
     return fail(
         ErrorKind::not_found,
-        fmt::format("user {0} exists in Kafka, but the coordinator does not have its {1}. If an "
-                    "earlier release of Ballast created the user, run `ballast secrets import` "
-                    "where it did. {2}`ballast "
+        fmt::format("user {0} exists in Kafka, but the coordinator does not have its {1}. If a "
+                    "workstation has it, run `ballast secrets import` there. {2}`ballast "
                     "user rotate {0}` issues new credentials, which locks out clients that use the "
                     "current password",
                     name, missing,

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "common/agent_api/old_versions.hpp"
 #include "common/base/json.hpp"
 #include "common/http/envelope.hpp"
 #include "common/http/target.hpp"
@@ -57,16 +56,12 @@ Result<Json::Value> call_coordinator(const ClusterFolder& folder, const AdminCal
     TRY(const auto coordinator, find_coordinator(folder));
     // A frozen coordinator must not be left with a change that it makes when it wakes up.
     TRY_VOID(check_coordinator_responds(coordinator));
-    auto served = ask_coordinator(coordinator,
+    return ask_coordinator(coordinator,
                                   {.method = call.method,
                                    .target = http::make_target(call.path, call.query),
                                    .body = routed.request.body,
                                    .only_reads = call.method == "GET" || route.only_reads},
                                   route.deadline + kAnswerTravels);
-    if (!served && agent_api::lacks_route(served.error(), call.path)) {
-        return std::unexpected(outdated_coordinator());
-    }
-    return served;
 }
 
 }  // namespace

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "common/base/json.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/contexts.hpp"
 #include "coordinator/cli/client/pod_command.hpp"
@@ -30,18 +31,15 @@ Result<Contexts> own_contexts() {
 std::string render(const std::vector<Context>& contexts, OutputFormat format,
                    const Terminal& terminal) {
     Table table({{"NAME"}, {"RELEASE"}, {"NAMESPACE"}, {"KUBECTL CONTEXT"}});
-    Answer::List list;
+    Json::Value list(Json::arrayValue);
     for (const auto& [name, release, name_space, kubectl] : contexts) {
         table.add({{name}, {release}, {name_space}, {kubectl}});
-        list.emplace_back(Answer::Members{{"name", name},
-                                          {"release", release},
-                                          {"namespace", name_space},
-                                          {"kubectl_context", kubectl}});
+        list.append(json_object({{"name", name},
+                                 {"release", release},
+                                 {"namespace", name_space},
+                                 {"kubectl_context", kubectl}}));
     }
-    const Answer answer = std::move(list);
-    return format == OutputFormat::json   ? answer.json()
-           : format == OutputFormat::yaml ? answer.yaml()
-                                          : table.render(terminal);
+    return is_structured(format) ? structured_text(list, format) : table.render(terminal);
 }
 
 int report_added(const std::string& name, const char* platform, Terminal& terminal) {

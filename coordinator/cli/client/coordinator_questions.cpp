@@ -24,9 +24,8 @@ Result<Json::Value> ask(const ClusterChoice& choice, http::ClientRequest request
 }
 
 void print(const Json::Value& answer, OutputFormat format, Page page, Terminal& terminal) {
-    terminal.write(format == OutputFormat::json   ? to_answer(answer).json()
-                   : format == OutputFormat::yaml ? to_answer(answer).yaml()
-                                                  : terminal.suggested(page(answer, terminal)));
+    terminal.write(is_structured(format) ? structured_text(answer, format)
+                                         : terminal.suggested(page(answer, terminal)));
     if (!is_structured(format) && answer.isObject() && answer["not_checked"].isString()) {
         terminal.write("\nnot checked: " + answer["not_checked"].asString() + "\n");
     }

@@ -73,8 +73,7 @@ Result<void> adopt_from_node(const Reader& read, const ClusterChoice& choice, Te
     const auto chosen = states.find(read.argument());
     if (chosen == states.end()) {
         return fail(ErrorKind::unreachable,
-                    fmt::format("cannot read the configuration of {}; start the node, and upgrade "
-                                "its agent if it is from an earlier release",
+                    fmt::format("cannot read the configuration of {}; start the node",
                                 read.argument()));
     }
     const auto change = change_on_nodes(states, chosen->second.document);

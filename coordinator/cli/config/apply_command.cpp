@@ -83,7 +83,7 @@ std::string check_base(const DocumentChoice& choice, const Json::Value& diff, in
         return {};
     }
     const auto& found = diff["base"];
-    const auto problem = found.get("not_compared", outdated_coordinator().message).asString();
+    const auto problem = found["not_compared"].asString();
     return coordinator::why_stale({.number = base,
                                    .file = choice.against != 0 ? "" : shown_name(choice.file),
                                    .current = found.get("current", current).asString()},
@@ -408,13 +408,13 @@ int run_apply(const ApplyOptions& options, const ClusterChoice& choice, Terminal
         request["accept_irreversible"] = true;
     }
     request["accept_loss"] = confirmed->loss;
-    if (confirmed->less_security) {  // an older coordinator does not know it
+    if (confirmed->less_security) {
         request["accept_less_security"] = true;
     }
     request["kind"] = "apply";
     request["reason"] = options.reason;
     request["allow_unavailable"] = options.allow_unavailable;
-    if (options.allow_client_errors) {  // An older coordinator refuses the member.
+    if (options.allow_client_errors) {
         request["allow_client_errors"] = true;
     }
     request["supersede"] = options.supersede;

@@ -1,6 +1,7 @@
 #include <fmt/format.h>
 
 #include "common/base/display_width.hpp"
+#include "common/base/json.hpp"
 #include "common/cluster/plugins.hpp"
 #include "common/document/document.hpp"
 #include "coordinator/cli/config/document_check.hpp"
@@ -28,27 +29,30 @@ std::string summary(const std::string& file, const Document& document) {
                        quorum, document::revision(document));
 }
 
-Answer to_answer(const Problem& problem) {
-    return Answer::Members{{"file", problem.file},       {"line", problem.line},
-                           {"column", problem.column},   {"key", problem.key},
-                           {"message", problem.message}, {"hint", problem.hint}};
+Json::Value to_answer(const Problem& problem) {
+    return json_object({{"file", problem.file},
+                        {"line", problem.line},
+                        {"column", problem.column},
+                        {"key", problem.key},
+                        {"message", problem.message},
+                        {"hint", problem.hint}});
 }
 
-Answer::List to_answers(const std::vector<Problem>& problems) {
-    Answer::List list;
+Json::Value to_answers(const std::vector<Problem>& problems) {
+    Json::Value list(Json::arrayValue);
     for (const Problem& problem : problems) {
-        list.push_back(to_answer(problem));
+        list.append(to_answer(problem));
     }
     return list;
 }
 
-Answer validation(const CheckedDocument& checked) {
+Json::Value validation(const CheckedDocument& checked) {
     const bool valid = checked.problems.empty();
-    return Answer::Members{{"file", checked.file},
-                           {"valid", valid},
-                           {"revision", valid ? document::revision(*checked.document) : ""},
-                           {"problems", to_answers(checked.problems)},
-                           {"warnings", to_answers(checked.warnings)}};
+    return json_object({{"file", checked.file},
+                        {"valid", valid},
+                        {"revision", valid ? document::revision(*checked.document) : ""},
+                        {"problems", to_answers(checked.problems)},
+                        {"warnings", to_answers(checked.warnings)}});
 }
 
 void print_findings(Terminal& terminal, const CheckedDocument& checked) {
@@ -58,10 +62,6 @@ void print_findings(Terminal& terminal, const CheckedDocument& checked) {
     for (const Problem& warning : checked.warnings) {
         terminal.write_error("warning: " + printable(document::to_string(warning)) + '\n');
     }
-}
-
-void print(Terminal& terminal, OutputFormat format, const Answer& answer) {
-    terminal.write(format == OutputFormat::yaml ? answer.yaml() : answer.json());
 }
 
 void print_files(Terminal& terminal, const std::vector<RenderedNode>& nodes) {
@@ -77,16 +77,16 @@ void print_files(Terminal& terminal, const std::vector<RenderedNode>& nodes) {
     }
 }
 
-Answer to_answer(const std::vector<RenderedNode>& nodes) {
-    Answer::List list;
+Json::Value to_answer(const std::vector<RenderedNode>& nodes) {
+    Json::Value list(Json::arrayValue);
     for (const RenderedNode& node : nodes) {
-        Answer::Members files;
+        Json::Value files(Json::objectValue);
         for (const auto& [name, content] : node.files) {
-            files.emplace_back(name, content);
+            files[name] = content;
         }
-        list.emplace_back(Answer::Members{{"name", node.name}, {"files", std::move(files)}});
+        list.append(json_object({{"name", node.name}, {"files", std::move(files)}}));
     }
-    return Answer::Members{{"nodes", std::move(list)}};
+    return json_object({{"nodes", std::move(list)}});
 }
 
 int run_config_validate(const Reader& read, const ClusterChoice& /*choice*/, Terminal& terminal) {
@@ -114,7 +114,7 @@ int run_config_validate(const Reader& read, const ClusterChoice& /*choice*/, Ter
     const bool valid = checked->problems.empty();
     const int code = !valid ? kExitNo : is_complete ? kExitDone : kExitUnreachable;
     if (read.output() != OutputFormat::text) {
-        print(terminal, read.output(), validation(*checked));
+        terminal.write(structured_text(validation(*checked), read.output()));
         return code;
     }
     print_findings(terminal, *checked);
@@ -140,7 +140,7 @@ int run_config_render(const Reader& read, const ClusterChoice& /*choice*/, Termi
     if (read.output() == OutputFormat::text) {
         print_files(terminal, *nodes);
     } else {
-        print(terminal, read.output(), to_answer(*nodes));
+        terminal.write(structured_text(to_answer(*nodes), read.output()));
     }
     return 0;
 }

@@ -19,14 +19,6 @@
 namespace ballast::cli {
 namespace {
 
-// Returns null if the coordinator is of a release without the route.
-Result<Json::Value> unless_unknown(Result<Json::Value> answer) {
-    return !answer && (answer.error().kind == ErrorKind::not_found ||
-                       answer.error().code == kCoordinatorOutdated)
-               ? Json::Value()
-               : std::move(answer);
-}
-
 Result<Json::Value> ask_about_declarations(const Coordinator& coordinator, const char* method,
                                            const char* target,
                                            const document::Declarations& wanted) {
@@ -75,6 +67,7 @@ class DeclarationRounds {
                      deadline.timeout || (stalled >= kDeclarationsStall && has_operation()),
                  .stalled = stalled});
             if (verdict == DeclarationWait::over) {
+                terminal_.write(report_["refused"].empty() ? "all declarations are applied\n" : "");
                 return report_refusals(report_, terminal_);
             }
             const auto pause = std::clamp(
@@ -146,13 +139,13 @@ class DeclarationRounds {
 
 Result<document::Declarations> present_declarations(const Coordinator& coordinator) {
     TRY(const auto answer,
-        unless_unknown(ask_coordinator(coordinator, {.target = "/v1/declarations"})));
+        ask_coordinator(coordinator, {.target = "/v1/declarations"}));
     return parse_declarations(answer["text"].asString(), "the declarations");
 }
 
 Result<void> check_declarations_current(const Coordinator& coordinator) {
     TRY(const auto answer,
-        unless_unknown(ask_coordinator(coordinator, {.target = "/v1/overrides"})));
+        ask_coordinator(coordinator, {.target = "/v1/overrides"}));
     if (answer["declarations_outdated"].asBool()) {
         return fail(ErrorKind::refused,
                     "the stored declarations may be outdated, so editing them could bring back "
@@ -191,11 +184,7 @@ Json::Value declaration_diff(const document::Declarations& from, const document:
 
 Result<void> preview_declarations(const Coordinator& coordinator,
                                   const document::Declarations& wanted, Json::Value& diff) {
-    TRY(const auto plan, unless_unknown(ask_about_declarations(coordinator, "POST",
-                                                               "/v1/plan/declarations", wanted)));
-    if (plan.isNull()) {
-        return {};
-    }
+    TRY(const auto plan, ask_about_declarations(coordinator, "POST", "/v1/plan/declarations", wanted));
     std::set<std::string> losing;
     for (const auto& effect : plan["effects"]) {
         if (effect["kind"] == "loses_records") {

@@ -10,7 +10,7 @@
 
 namespace ballast::cli {
 
-// A coordinator of an earlier release has none. Errors: as ask_coordinator().
+// Errors: as ask_coordinator().
 Result<document::Declarations> present_declarations(const Coordinator& coordinator);
 
 // As entries of `changes` in the answer of POST /v1/diff.
@@ -20,8 +20,7 @@ Json::Value declaration_diff(const document::Declarations& from, const document:
 // change.
 Result<void> check_declarations_current(const Coordinator& coordinator);
 
-// Adds the plan as the member `declarations` of `diff`, unless the coordinator is of an earlier
-// release. Errors: as ask_coordinator().
+// Adds the plan as the member `declarations` of `diff`. Errors: as ask_coordinator().
 Result<void> preview_declarations(const Coordinator& coordinator,
                                   const document::Declarations& wanted, Json::Value& diff);
 

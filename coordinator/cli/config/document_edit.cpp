@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <array>
 #include <functional>
+#include <iomanip>
+#include <sstream>
 
 #include "common/base/text.hpp"
 #include "common/document/secrets.hpp"
@@ -29,14 +31,7 @@ std::vector<std::string> steps_of(const std::string& key) {
 }
 
 std::string in_quotes(std::string_view text) {
-    std::string out = "\"";
-    for (const char c : text) {
-        if (c == '"' || c == '\\') {
-            out += '\\';
-        }
-        out += c;
-    }
-    return out + "\"";
+    return (std::ostringstream() << std::quoted(text)).str();
 }
 
 // In flow style. Plain words stay plain, for a quoted 3 is no number.

@@ -4,6 +4,7 @@
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/config/declaration_apply.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
@@ -18,7 +19,7 @@ int run_override_list(const Reader& read, const ClusterChoice& choice, Terminal&
         return report_error(terminal, answer.error());
     }
     if (read.output() != OutputFormat::table) {
-        terminal.write(structured_text(cli::to_answer(*answer), read.output()));
+        terminal.write(structured_text(*answer, read.output()));
         return kExitDone;
     }
     const auto& overrides = (*answer)["overrides"];

@@ -1,6 +1,7 @@
 #include <fmt/format.h>
 
 #include "common/base/build_info.hpp"
+#include "common/base/json.hpp"
 #include "common/base/version.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/answer.hpp"
@@ -9,11 +10,10 @@ namespace ballast::cli {
 namespace {
 
 int run_version(const Reader& read, const ClusterChoice& /*choice*/, Terminal& terminal) {
-    const Answer answer = Answer::Members{{"version", std::string(version())},
-                                          {"commit", std::string(build_commit())}};
-    terminal.write(read.output() == OutputFormat::json ? answer.json()
-                   : read.output() == OutputFormat::yaml
-                       ? answer.yaml()
+    const Json::Value answer =
+        json_object({{"version", std::string(version())}, {"commit", std::string(build_commit())}});
+    terminal.write(is_structured(read.output())
+                       ? structured_text(answer, read.output())
                        : fmt::format("ballast {}\n", version_and_commit()));
     return 0;
 }

@@ -47,8 +47,8 @@ Result<Json::Value> keep_stalled(Json::Value list) {
     for (const auto& group : std::exchange(list["groups"], Json::arrayValue)) {
         if (!group.isMember("stalled")) {
             return fail(ErrorKind::unreachable,
-                        "it is not known which groups are stalled, because no coordinator of this "
-                        "version has measured their lag yet; see `ballast status`");
+                        "it is not known which groups are stalled, because no coordinator "
+                        "has measured their lag yet; see `ballast status`");
         }
         if (group["stalled"].asBool()) {
             list["groups"].append(group);
@@ -84,7 +84,7 @@ int run_group_describe(const Reader& read, const ClusterChoice& choice, Terminal
     return report_gaps(terminal, *group);
 }
 
-// The members that the plan and the reset share. Older coordinators do not know `create`.
+// The members that the plan and the reset share.
 Json::Value reset_request(const Reader& read) {
     Json::Value body;
     body["group"] = read.argument();
@@ -194,8 +194,8 @@ int run_group_settings(const Reader& read, const ClusterChoice& choice, Terminal
     const auto& settings = (*answer)["settings"];
     if (is_structured(read.output())) {
         auto members = pick_members(*answer, {"group"});
-        members.emplace_back("settings", pick_from_each(settings, {"name", "value", "source"}));
-        terminal.write(structured_text(std::move(members), read.output()));
+        members["settings"] = pick_from_each(settings, {"name", "value", "source"});
+        terminal.write(structured_text(members, read.output()));
         return kExitDone;
     }
     Table table({{.title = "NAME"}, {.title = "VALUE"}, {.title = "SOURCE"}});

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "common/base/display_width.hpp"
+#include "common/base/json.hpp"
 #include "common/base/plural.hpp"
 #include "common/base/units.hpp"
 #include "coordinator/cli/output/table.hpp"
@@ -27,7 +28,7 @@ std::string total_lag(const Json::Value& group) {
 }
 
 // What both commands say of a group.
-Answer::Members summary(const Json::Value& group) {
+Json::Value summary(const Json::Value& group) {
     return pick_members(group, {"name", "state", "protocol_type", "coordinator", "lag", "lag_known",
                                 "type", "stalled", "stalled_seconds", "rebalance_reason"});
 }
@@ -86,17 +87,16 @@ void add_member(const Json::Value& member, bool with_instance, std::vector<Cell>
 
 std::string render_groups(const Json::Value& list, OutputFormat format, const Terminal& terminal) {
     if (format != OutputFormat::table) {
-        Answer::List groups;
+        Json::Value groups(Json::arrayValue);
         for (const auto& group : list["groups"]) {
             auto answer = summary(group);
-            answer.emplace_back("members", to_answer(group["members"]));
-            groups.emplace_back(std::move(answer));
+            answer["members"] = group["members"];
+            groups.append(std::move(answer));
         }
-        return structured_text(
-            Answer::Members{{"groups", std::move(groups)},
-                            {"complete", list["warnings"].empty()},
-                            {"warnings", to_answer(list.get("warnings", Json::arrayValue))}},
-            format);
+        return structured_text(json_object({{"groups", std::move(groups)},
+                                            {"complete", list["warnings"].empty()},
+                                            {"warnings", list.get("warnings", Json::arrayValue)}}),
+                               format);
     }
     Table table({{.title = "NAME"},
                  {.title = "STATE"},
@@ -124,16 +124,14 @@ std::string render_group(const Json::Value& group, bool idle_members, OutputForm
                          const Terminal& terminal) {
     if (format != OutputFormat::table) {
         auto answer = summary(group);
-        answer.emplace_back("assignor", to_answer(group["assignor"]));
-        answer.emplace_back(
-            "members", pick_from_each(group["members"],
-                                      {"id", "instance_id", "client_id", "host", "partitions"}));
-        answer.emplace_back(
-            "partitions", pick_from_each(group["partitions"],
-                                         {"topic", "partition", "current_offset", "log_end_offset",
-                                          "lag", "member", "problem", "members", "log_start_offset",
-                                          "late_transaction", "stalled_seconds"}));
-        return structured_text(std::move(answer), format);
+        answer["assignor"] = group["assignor"];
+        answer["members"] = pick_from_each(
+            group["members"], {"id", "instance_id", "client_id", "host", "partitions"});
+        answer["partitions"] = pick_from_each(
+            group["partitions"],
+            {"topic", "partition", "current_offset", "log_end_offset", "lag", "member", "problem",
+             "members", "log_start_offset", "late_transaction", "stalled_seconds"});
+        return structured_text(answer, format);
     }
     std::map<std::string, Json::Value> members;
     bool with_instance = false;
@@ -193,9 +191,9 @@ std::string render_group(const Json::Value& group, bool idle_members, OutputForm
 std::string render_moves(const Json::Value& reset, OutputFormat format, const Terminal& terminal) {
     if (format != OutputFormat::table) {
         auto answer = pick_members(reset, {"group", "reset"});
-        answer.emplace_back("partitions", pick_from_each(reset["partitions"],
-                                                         {"topic", "partition", "from", "to"}));
-        return structured_text(std::move(answer), format);
+        answer["partitions"] =
+            pick_from_each(reset["partitions"], {"topic", "partition", "from", "to"});
+        return structured_text(answer, format);
     }
     Table table({{.title = "TOPIC"},
                  {.title = "PARTITION", .right = true},

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <span>
 
-#include "common/agent_api/old_versions.hpp"
 #include "common/base/display_width.hpp"
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
@@ -84,9 +83,6 @@ Result<MaintenanceClient> maintenance_client(const std::string& named,
 // The coordinator may be away for a while, for example because its own host is being patched.
 Result<Json::Value> ask_or_wait(const MaintenanceClient& client, const Json::Value& body) {
     auto answer = client.send(body);
-    if (!answer && agent_api::lacks_route(answer.error(), "/maintenance")) {
-        return std::unexpected(outdated_coordinator());
-    }
     if (answer || (answer.error().kind != ErrorKind::unreachable &&
                    answer.error().kind != ErrorKind::timed_out)) {
         return answer;

@@ -1,12 +1,16 @@
 #include "coordinator/cli/hosts/running_versions.hpp"
 
+#include <functional>
+
 #include "common/agent_api/at_once.hpp"
 #include "common/base/display_width.hpp"
 #include "common/base/version.hpp"
+#include "common/cluster/version_floor.hpp"
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/platform/placed_cluster.hpp"
+#include "coordinator/state/cluster_site.hpp"
 #include "coordinator/state/newest_version.hpp"
 
 namespace ballast::cli {
@@ -16,11 +20,9 @@ Result<Json::Value> ask_cluster(const ClusterFolder& folder, http::ClientRequest
     return ask_coordinator(coordinator, std::move(request));
 }
 
-// Only the first release does not report its version.
 Result<RunningCoordinator> running_coordinator(const ClusterFolder& folder) {
     TRY(const auto health, ask_cluster(folder, {.target = "/v1/health"}));
-    return RunningCoordinator{health.get("coordinator_version", "0.1.0").asString(),
-                              health["coordinator_sha256"].asString()};
+    return RunningCoordinator{coordinator_version(health), health["coordinator_sha256"].asString()};
 }
 
 Result<void> check_not_newer(const std::string& program, const std::string& runs) {
@@ -29,27 +31,44 @@ Result<void> check_not_newer(const std::string& program, const std::string& runs
                : Result<void>();
 }
 
+namespace {
+
+using VersionCheck =
+    std::function<Result<void>(const std::string& program, const std::string& runs)>;
+
 // Any of these may be down, so all are asked before anything changes.
-Result<void> check_no_downgrade(const ClusterFolder& folder) {
+Result<void> check_running_programs(const ClusterFolder& folder, const VersionCheck& check) {
     if (const auto running = running_coordinator(folder)) {
-        TRY_VOID(check_not_newer("the coordinator", running->version));
+        TRY_VOID(check("the coordinator", running->version));
     }
-    TRY_VOID(check_not_downgraded(folder, "update"));
     const auto hosts = ask_cluster(folder, {.target = "/v1/hosts"}).value_or(Json::Value());
     for (const auto& host : hosts["hosts"]) {
-        TRY_VOID(check_not_newer("the host service of " + printable(host["name"].asString()),
-                                 host["ballast"]["running"].asString()));
+        TRY_VOID(check("the host service of " + printable(host["name"].asString()),
+                       host["ballast"]["running"].asString()));
     }
     const auto members = parse_cluster_nodes(hosts["members"].asString());
     const auto nodes = members ? node_identities(*members) : current_nodes(folder);
     if (const auto agents = operator_agents(folder); agents && nodes) {
         for (const auto& report : agent_api::ask_nodes(*agents, *nodes)) {
-            TRY_VOID(report
-                         ? check_not_newer("the agent of " + report->name, report->versions.agent)
-                         : Result<void>());
+            TRY_VOID(report ? check("the agent of " + report->name, report->versions.agent)
+                            : Result<void>());
         }
     }
     return {};
+}
+
+}  // namespace
+
+Result<void> check_no_downgrade(const ClusterFolder& folder) {
+    TRY_VOID(check_running_programs(folder, check_not_newer));
+    return check_not_downgraded(folder, "update");
+}
+
+Result<void> check_none_too_old(const ClusterFolder& folder) {
+    const auto deployment = site_of(folder).deployment;
+    return check_running_programs(folder, [&](const auto& program, const auto& runs) {
+        return check_version_floor(program, runs, deployment);
+    });
 }
 
 }  // namespace ballast::cli

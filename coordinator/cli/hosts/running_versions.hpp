@@ -15,7 +15,7 @@ Result<Json::Value> ask_cluster(const ClusterFolder& folder, http::ClientRequest
 
 struct RunningCoordinator {
     std::string version;
-    std::string sha256;  // It is empty before 0.4.0.
+    std::string sha256;
 
     bool operator==(const RunningCoordinator&) const = default;
 };
@@ -25,5 +25,8 @@ Result<RunningCoordinator> running_coordinator(const ClusterFolder& folder);
 // Errors of both: refused (DOWNGRADE_REFUSED).
 Result<void> check_not_newer(const std::string& program, const std::string& runs);
 Result<void> check_no_downgrade(const ClusterFolder& folder);
+
+// Errors: as check_version_floor().
+Result<void> check_none_too_old(const ClusterFolder& folder);
 
 }  // namespace ballast::cli

@@ -4,9 +4,10 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <map>
+#include <utility>
 
 #include "common/agent_api/at_once.hpp"
-#include "common/agent_api/old_versions.hpp"
 #include "common/base/display_width.hpp"
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
@@ -20,6 +21,7 @@
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/hosts/running_versions.hpp"
 #include "coordinator/cli/node/agent_upgrade.hpp"
+#include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/operations/staged_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
@@ -27,6 +29,8 @@
 #include "coordinator/host/service/coordinator_host.hpp"
 #include "coordinator/host/service/host_programs.hpp"
 #include "coordinator/host/service/host_setup.hpp"
+#include "coordinator/operations/kinds.hpp"
+#include "coordinator/platform/attached/attachment.hpp"
 #include "coordinator/platform/hosts/machine_units.hpp"
 #include "coordinator/platform/local/program_folder.hpp"
 #include "coordinator/platform/placed_cluster.hpp"
@@ -89,12 +93,30 @@ Result<void> update_this_host(const JoinOutcome& site, Terminal& terminal) {
     return {};
 }
 
+Result<void> check_versions(const ClusterFolder& folder, bool allows_downgrade) {
+    TRY_VOID(check_none_too_old(folder));
+    return allows_downgrade ? Result<void>() : check_no_downgrade(folder);
+}
+
+// A new coordinator that cannot read the file would not start, and the cluster would have none.
+Result<void> check_client_file(const ClusterFolder& folder) {
+    TRY(const auto attachment, coordinator::read_attachment(folder));
+    if (const auto opened = coordinator::DirectCluster::open(attachment.connection); !opened) {
+        return fail(ErrorKind::refused,
+                    fmt::format("the coordinator was not replaced, because Ballast {} cannot use "
+                                "the cluster's client file: {}",
+                                version(), opened.error().message));
+    }
+    return {};
+}
+
 class ClusterUpdate {
   public:
     ClusterUpdate(ClusterFolder folder, bool allows_downgrade, Terminal& terminal)
         : folder_(std::move(folder)), allows_downgrade_(allows_downgrade), terminal_(terminal) {}
 
-    Result<void> run() {
+    // Returns the exit code of a failure that it has reported, or else kExitDone.
+    Result<int> run() {
         if (site_of(folder_).deployment == Deployment::hosts) {
             TRY_VOID(update_hosts());
         } else {
@@ -105,6 +127,7 @@ class ClusterUpdate {
                             "the user who owns " +
                                 folder_.root.string());
             }
+            TRY_VOID(is_attached(folder_) ? check_client_file(folder_) : Result<void>());
             TRY_VOID(allows_downgrade_ ? accept_downgrade(folder_, version()) : Result<void>());
             TRY_VOID(update_own_coordinator(
                 folder_, [&] { return restart_local_coordinator(folder_); }, terminal_));
@@ -115,11 +138,13 @@ class ClusterUpdate {
         if (!nodes_.empty() && !operator_agents(folder_)) {
             open_steps.emplace_back("to upgrade the agents, run `ballast update` on a workstation");
         } else if (!nodes_.empty()) {
-            TRY_VOID(update_agents());
+            if (auto code = update_agents(); code != kExitDone) {
+                return code;
+            }
             compare_unreported_coordinator();
             find_later_steps();
         }
-        return {};
+        return kExitDone;
     }
 
     // Some program still differs from the installed one until these are done.
@@ -132,7 +157,7 @@ class ClusterUpdate {
     Terminal& terminal_;
     Json::Value hosts_;  // the answer of GET /v1/hosts
     std::vector<NodeIdentity> nodes_;
-    bool had_first_release_ = false;
+    std::map<std::string, std::string> agent_versions_;  // before the update, by node
     std::string asked_at_;
     bool has_other_builds_ = false;  // A host that has not joined lacks the build that is here.
 
@@ -150,16 +175,6 @@ class ClusterUpdate {
                programs["coordinator_sha256"].asString() != running.sha256;
     }
 
-    Result<Json::Value> request_update(const RunningCoordinator& running) {
-        Json::Value body;
-        body["version"] = std::string(version());
-        if (allows_downgrade_ && !running.sha256.empty()) {  // 0.3.0 would refuse the member.
-            body["allow_downgrade"] = true;
-        }
-        return ask_cluster(folder_,
-                           {.method = "POST", .target = "/v1/update", .body = to_json(body)});
-    }
-
     // What has not restarted in time becomes an open step.
     void await_hosts(RunningCoordinator asked) {
         // A new coordinator has the hosts' earlier reports until they pull again.
@@ -171,9 +186,8 @@ class ClusterUpdate {
                    (!restarts && host["last_contact"].asString() > asked_at_);
         };
         repeat_until(kServiceRestarts, [&] {
-            // A new coordinator does not pass on a request that 0.3.0 has stored.
             const auto running = running_coordinator(folder_);
-            if (!running || (*running != asked && !request_update(*running))) {
+            if (!running) {
                 return false;
             }
             asked = *running;
@@ -185,15 +199,11 @@ class ClusterUpdate {
 
     Result<void> update_hosts() {
         TRY(const auto before, running_coordinator(folder_));
-        const auto asked = request_update(before);
-        if (!asked && agent_api::lacks_route(asked.error(), "/v1/update")) {
-            open_steps.push_back(fmt::format(
-                "the coordinator runs Ballast {}; install the package on its host, run `sudo "
-                "ballast update` there, and repeat this command",
-                before.version));
-            return {};
-        }
-        TRY_VOID(asked);
+        Json::Value body;
+        body["version"] = std::string(version());
+        body["allow_downgrade"] = allows_downgrade_;
+        TRY_VOID(ask_cluster(folder_,
+                             {.method = "POST", .target = "/v1/update", .body = to_json(body)}));
         await_hosts(before);
         TRY(hosts_, ask_cluster(folder_, {.target = "/v1/hosts"}));
         TRY(const auto running, running_coordinator(folder_));
@@ -224,15 +234,10 @@ class ClusterUpdate {
             open_steps.push_back(fmt::format(
                 "the host service of {} is not responding; start it, and repeat this command",
                 name));
-        } else if (installed.empty()) {
-            open_steps.push_back(fmt::format(
-                "the host service of {} is older than 0.3.0; install the package there, and run "
-                "`sudo ballast update` on that host",
-                name));
         } else if (installed != version()) {
             open_steps.push_back(fmt::format(
                 "host {} has the package of Ballast {}; install {} there, and repeat this command",
-                name, installed, version()));
+                name, installed.empty() ? "(unknown version)" : installed, version()));
         } else if (has_outdated_service(host)) {
             open_steps.push_back(fmt::format(
                 "the host service of {} has not restarted; run `sudo ballast update` on that host",
@@ -259,17 +264,16 @@ class ClusterUpdate {
         }
     }
 
-    // A host that does not report its programs may have them where this one has.
-    Result<UpgradeRequest> request_for(const NodeIdentity& node) {
-        constexpr std::chrono::seconds kAgentStarts{60};
+    // A host that does not report its programs may have them where this one has. The path is empty
+    // if the host has the package of another version.
+    Result<coordinator::AgentProgram> agent_for(const NodeIdentity& node) {
         for (const auto& host : std::as_const(hosts_)["hosts"]) {
             const auto& programs = host["ballast"];
             if (host["address"] == node.address && !programs["installed"].asString().empty()) {
-                return UpgradeRequest{.binary = programs["installed"].asString() == version()
-                                                    ? programs["agent"].asString()
-                                                    : "",
-                                      .sha256 = programs["agent_sha256"].asString(),
-                                      .timeout = kAgentStarts};
+                return programs["installed"].asString() == version()
+                           ? coordinator::AgentProgram{programs["agent"].asString(),
+                                                       programs["agent_sha256"].asString()}
+                           : coordinator::AgentProgram{};
             }
         }
         const auto& own = own_.look();
@@ -277,52 +281,89 @@ class ClusterUpdate {
             return fail(ErrorKind::not_found,
                         fmt::format("there is no ballast-agent {} beside this program", version()));
         }
-        return UpgradeRequest{own.agent, own.agent_sha256, kAgentStarts};
+        return coordinator::AgentProgram{own.agent, own.agent_sha256};
     }
 
-    // An agent that refuses, or cannot be reached, has not changed. Any other failure ends this.
-    Result<void> update_agents() {
-        const SystemClock clock;
-        InterruptWait interrupts;
-        for (const auto& node : nodes_) {
-            TRY(const auto agents, operator_agents(folder_));
-            const auto before = agent_api::ask_nodes(agents, {node}).front();
-            TRY(const auto request, request_for(node));
-            if (before && !allows_downgrade_) {  // It may have been down at the first check.
-                TRY_VOID(check_not_newer("the agent of " + node.name, before->versions.agent));
-            }
-            if ((before && before->versions.agent_sha256 == request.sha256) ||
-                request.binary.empty()) {
+    // An operation has one binary, so hosts with another path or build get their own.
+    Result<int> update_agents() {
+        constexpr std::chrono::seconds kAgentStarts{60};
+        TRY(const auto agents, operator_agents(folder_));
+        const auto reports = agent_api::ask_nodes(agents, nodes_);
+        std::map<std::pair<std::string, std::string>, std::vector<NodeIdentity>> outdated;
+        for (std::size_t i = 0; i < nodes_.size(); ++i) {
+            const auto& node = nodes_[i];
+            TRY(const auto wanted, agent_for(node));
+            if (!reports[i]) {
+                open_steps.push_back(fmt::format(
+                    "the agent of {} on {} is not responding ({}); start it, and repeat this "
+                    "command",
+                    node.name, node.address, printable(reports[i].error().message)));
                 continue;
             }
-            had_first_release_ =
-                had_first_release_ || (before && before->versions.agent == "0.1.0");
-            const auto outcome =
-                upgrade_agent({.agents = agents,
-                               .clock = clock,
-                               .pause = [&](auto time) { return interrupts.wait(time); }},
-                              request, node);
-            if (outcome) {
-                terminal_.write(upgraded_line(terminal_, node.name, *outcome) + "\n");
-            } else if (outcome.error().kind == ErrorKind::refused && before &&
-                       before->versions.agent == version() && !hosts_.isNull() &&
-                       !reports_programs(node.address)) {
-                has_other_builds_ = true;
-                later_steps.push_back(fmt::format(
-                    "{} runs this version, but its build cannot be checked from here ({}); if it "
-                    "is old, replace it with `ballast agent upgrade --binary`",
-                    node.name, printable(outcome.error().message)));
-            } else if (outcome.error().kind == ErrorKind::refused ||
-                       outcome.error().kind == ErrorKind::unreachable) {
-                open_steps.push_back(fmt::format(
-                    "the agent of {} on {} was not upgraded ({}); check that the host has the "
-                    "package, and repeat this command",
-                    node.name, node.address, printable(outcome.error().message)));
-            } else {
-                return std::unexpected(in_context(outcome.error(), node.name));
+            const auto& runs = reports[i]->versions;
+            // It may have been down at the first check.
+            TRY_VOID(allows_downgrade_ ? Result<void>()
+                                       : check_not_newer("the agent of " + node.name, runs.agent));
+            if (!wanted.binary.empty() && runs.agent_sha256 != wanted.sha256) {
+                outdated[{wanted.binary, wanted.sha256}].push_back(node);
+                agent_versions_[node.name] = runs.agent;
             }
         }
-        return {};
+        for (const auto& [program, nodes] : outdated) {
+            const OrderRequest request{.reason = fmt::format("update to Ballast {}", version()),
+                                       .force_after = {},
+                                       .timeout = kAgentStarts,
+                                       .binary = program.first,
+                                       .sha256 = program.second};
+            if (auto code = replace_agents(request, nodes); code != kExitDone) {
+                return code;
+            }
+        }
+        return kExitDone;
+    }
+
+    // An agent that refuses or is silent has not changed, so the others continue in a new
+    // operation. Any other failure ends the update.
+    Result<int> replace_agents(const OrderRequest& request, std::vector<NodeIdentity> nodes) {
+        TRY(const auto running, find_coordinator(folder_));
+        while (!nodes.empty()) {
+            const auto work = agent_upgrade_operation(folder_, request, nodes, terminal_);
+            const auto begun = begin_operation(running, work.request, terminal_);
+            if (!begun && begun.error().kind == ErrorKind::refused) {
+                open_steps.push_back(fmt::format(
+                    "repeat this command once the agents can be upgraded: {}",
+                    printable(begun.error().message)));
+                break;
+            }
+            TRY_VOID(begun);
+            const auto end = follow_nodes(running, *begun, work, terminal_);
+            if (!end) {
+                return end.error();
+            }
+            const auto& code = (*end)["code"];
+            if (code != coordinator::kNodeRefused && code != coordinator::kNodeSilent) {
+                return report_end(*end, terminal_);
+            }
+            const auto done = std::min<std::size_t>((*end)["nodes_done"].asUInt(), nodes.size() - 1);
+            note_unchanged(nodes[done], printable((*end)["message"].asString()));
+            nodes.erase(nodes.begin(), nodes.begin() + static_cast<std::ptrdiff_t>(done) + 1);
+        }
+        return kExitDone;
+    }
+
+    void note_unchanged(const NodeIdentity& node, const std::string& why) {
+        if (agent_versions_[node.name] == version() && !hosts_.isNull() &&
+            !reports_programs(node.address)) {
+            has_other_builds_ = true;
+            later_steps.push_back(
+                fmt::format("{} runs this version, but its build cannot be checked from here ({}); "
+                            "if it is old, replace it with `ballast agent upgrade --binary`",
+                            node.name, why));
+        } else {
+            open_steps.push_back(fmt::format(
+                "{}; check that the host {} has the package, and repeat this command", why,
+                node.address));
+        }
     }
 
     void find_later_steps() {
@@ -349,18 +390,6 @@ class ClusterUpdate {
                 "kafka.config.ballast.principal.mapping=strict` with `ballast diff` and `ballast "
                 "apply`");
         }
-        if (!had_first_release_) {
-            return;
-        }
-        if (present &&
-            std::ranges::any_of(present->document.kafka.listeners, [](const auto& listener) {
-                return listener.tls || !listener.authentication.empty();
-            })) {
-            later_steps.emplace_back(
-                "once all agents are upgraded, run `ballast roll`, so that the listeners get the "
-                "new rules");
-        }
-        later_steps.emplace_back("run `ballast backup`, because earlier backups are not protected");
     }
 
     OwnPrograms own_;
@@ -386,7 +415,7 @@ Result<int> update_cluster(const ClusterFolder& folder, bool allows_downgrade, T
             ErrorKind::refused,
             "in Kubernetes, run `helm upgrade` with the new chart, and then `ballast roll`");
     }
-    TRY_VOID(allows_downgrade ? Result<void>() : check_no_downgrade(folder));
+    TRY_VOID(check_versions(folder, allows_downgrade));
     if (const auto found = find_coordinator(folder); found && !found->stopped.empty()) {
         terminal.write(terminal.suggested(fmt::format(
             "the cluster is stopped; `ballast up{}` starts it with the installed programs\n",
@@ -394,8 +423,8 @@ Result<int> update_cluster(const ClusterFolder& folder, bool allows_downgrade, T
         return kExitDone;
     }
     ClusterUpdate update(folder, allows_downgrade, terminal);
-    TRY_VOID(update.run());
-    return report_update(update, terminal);
+    TRY(const int code, update.run());
+    return code == kExitDone ? report_update(update, terminal) : code;
 }
 
 Result<int> update_from_here(const ClusterChoice& choice, bool allows_downgrade,
@@ -417,10 +446,11 @@ Result<int> update_from_here(const ClusterChoice& choice, bool allows_downgrade,
                     "systemd runs this host's services; use `sudo ballast update`");
     }
     const bool has_own_directory = folder && folder->root != *home;  // of the calling user
-    if (!allows_downgrade && has_own_directory) {
-        TRY_VOID(with_privileges([&] { return check_no_downgrade(*folder); }));
+    if (has_own_directory) {
+        TRY_VOID(with_privileges([&] { return check_versions(*folder, allows_downgrade); }));
     }
-    TRY_VOID(allows_downgrade ? accept_downgrade({*home}, version()) : check_no_downgrade({*home}));
+    TRY_VOID(check_versions({*home}, allows_downgrade));
+    TRY_VOID(allows_downgrade ? accept_downgrade({*home}, version()) : Result<void>());
     TRY_VOID(update_this_host(site, terminal));
     if (has_own_directory) {
         Result<int> code;
@@ -456,9 +486,9 @@ std::vector<CommandSpec> update_rows() {
          .run = run_update,
          .summary = "Move a running cluster to the installed Ballast",
          .text = "Install the new package first, on every host. This command restarts the "
-                 "coordinator and the host services, and replaces the agents one at a time. It "
-                 "restarts no JVM, and skips each program whose content is the installed one. It "
-                 "ends with the "
+                 "coordinator and the host services, and then replaces the agents one at a time "
+                 "in an operation, which cannot run beside another one. It restarts no JVM, and "
+                 "skips each program whose content is the installed one. It ends with the "
                  "steps that the cluster still needs, such as hosts whose package is old.\nOn a "
                  "host that has neither the coordinator nor an operator's credentials, it only "
                  "restarts the host service.",
@@ -472,7 +502,7 @@ std::vector<CommandSpec> update_rows() {
                         {3, kNoCoordinator},
                         {4,
                          "some programs are still old, and the steps are printed; or the cluster "
-                         "has run a newer version"},
+                         "has run a newer version, is too old, or has an unusable client file"},
                         {5, "a service did not come back in time"}}}};
 }
 

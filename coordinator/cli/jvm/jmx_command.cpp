@@ -118,8 +118,7 @@ int run_jmx(const Reader& read, const ClusterChoice& choice, Terminal& terminal)
     Json::Value answer;
     answer["beans"] = ask_all(*agents, order, nodes);
     if (read.output() != OutputFormat::table) {
-        const auto whole = to_answer(answer);
-        terminal.write(read.output() == OutputFormat::yaml ? whole.yaml() : whole.json());
+        terminal.write(structured_text(answer, read.output()));
     } else if (!answer["beans"].empty()) {
         terminal.write(order.attributes.empty() ? bean_page(answer["beans"], terminal)
                                                 : value_page(answer["beans"], terminal));

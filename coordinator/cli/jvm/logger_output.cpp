@@ -3,32 +3,30 @@
 #include <algorithm>
 
 #include "common/base/display_width.hpp"
+#include "common/base/json.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/table.hpp"
 
 namespace ballast::cli {
 namespace {
 
-Answer loggers_answer(const std::vector<LoggerRow>& rows) {
-    Answer::List list;
+Json::Value loggers_answer(const std::vector<LoggerRow>& rows) {
+    Json::Value list(Json::arrayValue);
     for (const auto& row : rows) {
-        list.emplace_back(Answer::Members{{"node", row.node},
-                                          {"logger", row.logger},
-                                          {"level", row.level},
-                                          {"before", row.before}});
+        list.append(json_object({{"node", row.node},
+                                 {"logger", row.logger},
+                                 {"level", row.level},
+                                 {"before", row.before}}));
     }
-    return Answer::Members{{"loggers", std::move(list)}};
+    return json_object({{"loggers", std::move(list)}});
 }
 
 }  // namespace
 
 std::string render_loggers(const std::vector<LoggerRow>& rows, OutputFormat format,
                            const Terminal& terminal) {
-    if (format == OutputFormat::json) {
-        return loggers_answer(rows).json();
-    }
-    if (format == OutputFormat::yaml) {
-        return loggers_answer(rows).yaml();
+    if (is_structured(format)) {
+        return structured_text(loggers_answer(rows), format);
     }
     const bool changed =
         std::ranges::any_of(rows, [](const LoggerRow& row) { return !row.before.empty(); });

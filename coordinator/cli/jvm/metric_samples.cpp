@@ -7,6 +7,7 @@
 #include <cstdlib>
 
 #include "common/base/display_width.hpp"
+#include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/cli/output/answer.hpp"
 
@@ -42,23 +43,27 @@ bool take_quoted(std::string_view& text, std::string& out) {
     return false;
 }
 
-Answer number_or_text(const std::string& value) {
+Json::Value number_or_text(const std::string& value) {
     char* end = nullptr;
     const double number = std::strtod(value.c_str(), &end);
-    return *end == '\0' && !value.empty() && std::isfinite(number) ? Answer(number) : Answer(value);
+    return *end == '\0' && !value.empty() && std::isfinite(number) ? Json::Value(number)
+                                                                   : Json::Value(value);
 }
 
-Answer sample_answer(const std::string& family, const MetricFamily& about,
-                     const MetricSample& sample) {
+Json::Value sample_answer(const std::string& family, const MetricFamily& about,
+                          const MetricSample& sample) {
     // What add_samples() took can be taken apart.
     const auto parts = take_apart(sample.line).value_or(SampleParts{.name = family});
-    Answer::Members labels;
+    Json::Value labels(Json::objectValue);
     for (const auto& [name, value] : parts.labels) {
-        labels.emplace_back(name, value);
+        labels[name] = value;
     }
-    return Answer::Members{{"node", sample.node},         {"name", parts.name},
-                           {"type", about.type},          {"help", about.help},
-                           {"labels", std::move(labels)}, {"value", number_or_text(parts.value)}};
+    return json_object({{"node", sample.node},
+                        {"name", parts.name},
+                        {"type", about.type},
+                        {"help", about.help},
+                        {"labels", std::move(labels)},
+                        {"value", number_or_text(parts.value)}});
 }
 
 }  // namespace
@@ -124,14 +129,13 @@ Result<void> add_samples(MetricFamilies& families, const std::string& node, std:
 std::string render_samples(const MetricFamilies& families, bool several, OutputFormat format,
                            const Terminal& terminal) {
     if (format != OutputFormat::text) {
-        Answer::List list;
+        Json::Value list(Json::arrayValue);
         for (const auto& [name, family] : families) {
             for (const auto& sample : family.samples) {
-                list.push_back(sample_answer(name, family, sample));
+                list.append(sample_answer(name, family, sample));
             }
         }
-        const Answer answer = Answer::Members{{"samples", std::move(list)}};
-        return format == OutputFormat::yaml ? answer.yaml() : answer.json();
+        return structured_text(json_object({{"samples", std::move(list)}}), format);
     }
     std::size_t width = 0;
     for (const auto& [name, family] : families) {

@@ -104,8 +104,7 @@ int run_metrics_check(const Reader& read, const ClusterChoice& choice, Terminal&
     }
     const bool valid = (*answer)["valid"].asBool();
     if (read.output() != OutputFormat::text) {
-        const auto whole = to_answer(*answer);
-        terminal.write(read.output() == OutputFormat::yaml ? whole.yaml() : whole.json());
+        terminal.write(structured_text(*answer, read.output()));
     } else if (valid) {
         print_problems(terminal, (*answer)["warnings"], file, "warning: ");
         terminal.write(rule_check_page(*answer, file, node, terminal));

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "common/base/display_width.hpp"
+#include "common/base/json.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/status/status_output.hpp"
 
@@ -44,15 +45,14 @@ std::string event_text(const LogLine& line, std::string_view node, std::size_t n
 }
 
 std::string event_json(const LogLine& line, std::string_view node) {
-    return Answer(Answer::Members{{"ts", line.ts},
-                                  {"node", node},
+    return json_line(json_object({{"ts", line.ts},
+                                  {"node", std::string(node)},
                                   {"level", line.level},
                                   {"kind", line.kind},
                                   {"state", line.state},
                                   {"code", line.code},
                                   {"message", line.message},
-                                  {"by", line.by}})
-        .json_line();
+                                  {"by", line.by}}));
 }
 
 }  // namespace ballast::cli

@@ -44,9 +44,7 @@ void warn_of_missing_events(const ClusterFolder& folder, Terminal& terminal) {
     if (!served) {
         print_warning(terminal,
                       "the coordinator's own events are missing: " +
-                          (served.error().code == "NOT_FOUND"
-                               ? "it is older than this CLI; run `ballast events` on its host"
-                               : served.error().message));
+                          served.error().message);
     }
 }
 

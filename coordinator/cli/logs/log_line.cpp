@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "common/base/display_width.hpp"
+#include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/cli/output/answer.hpp"
 
@@ -47,15 +48,15 @@ std::string log_text(const LogLine& line, const LogPrefix& prefix, const Termina
 }
 
 std::string log_json(const LogLine& line, std::string_view node) {
-    Answer::Members members{{"ts", line.ts},
-                            {"node", node},
-                            {"level", line.level},
-                            {"logger", line.logger},
-                            {"message", line.message}};
+    auto members = json_object({{"ts", line.ts},
+                                {"node", std::string(node)},
+                                {"level", line.level},
+                                {"logger", line.logger},
+                                {"message", line.message}});
     if (!line.stack.empty()) {
-        members.emplace_back("stack", line.stack);
+        members["stack"] = line.stack;
     }
-    return Answer(std::move(members)).json_line();
+    return json_line(members);
 }
 
 bool LogCursor::accept(const LogLine& line) {

@@ -133,7 +133,7 @@ class MirrorCommand {
             TRY(const auto checked, switchover.check_late_writes(*source));
             const bool is_refused = print_refusals(outcome_json(checked, name_),
                                                    "no: the source must not be retired yet\n");
-            terminal_.write(is_refused ? "" : "yes: the source can be retired\n");
+            terminal_.write(is_refused ? "" : "yes: this mirror's topics can be retired on the source\n");
             return is_refused ? kExitRefused : kExitDone;
         }
         terminal_.write(fmt::format("checking that the source is not written for {}\n",

@@ -1,18 +1,13 @@
 #include <fmt/format.h>
-#include <json/value.h>
 #include <unistd.h>
 
-#include <algorithm>
-#include <map>
-
-#include "common/agent_api/at_once.hpp"
 #include "common/base/bytes.hpp"
 #include "common/base/files.hpp"
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/node/agent_upgrade.hpp"
-#include "coordinator/cli/node/node_result.hpp"
+#include "coordinator/cli/node/orders.hpp"
 #include "coordinator/cli/node/several_nodes.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/host/client/interrupt_wait.hpp"
@@ -22,7 +17,7 @@ namespace {
 
 constexpr std::size_t kLargestBinary = std::size_t{1} << 30U;
 
-Result<UpgradeRequest> request_of(const Reader& read) {
+Result<OrderRequest> request_of(const Reader& read) {
     const std::filesystem::path given = read.text("binary").value_or("");
     std::error_code error;
     const auto binary = std::filesystem::canonical(given, error);
@@ -35,53 +30,13 @@ Result<UpgradeRequest> request_of(const Reader& read) {
             binary.string() + " is not an executable file, or you lack permission to run it");
     }
     TRY(const std::string content, read_file(binary, kLargestBinary));
-    return UpgradeRequest{.binary = binary.string(),
-                          .sha256 = sha256_hex(content),
-                          .timeout = read.duration("timeout"),
-                          .reason = read.text("reason").value_or(UpgradeRequest{}.reason)};
-}
-
-// What each node says of itself; one that says nothing is all empty.
-std::map<std::string, agent_api::NodeReport> reports_by_name(
-    const agent_api::Agents& agents, const std::vector<NodeIdentity>& nodes) {
-    const auto reports = agent_api::ask_nodes(agents, nodes);
-    std::map<std::string, agent_api::NodeReport> found;
-    for (std::size_t i = 0; i < nodes.size(); ++i) {
-        found[nodes[i].name] = reports[i].value_or(agent_api::NodeReport{});
-    }
-    return found;
-}
-
-std::optional<int> upgrade_by_coordinator(const UpgradeRequest& request, bool waits,
-                                          const ChosenNodes& chosen, const ClusterChoice& choice,
-                                          const agent_api::Agents& agents, Terminal& terminal) {
-    Json::Value body;
-    body["kind"] = "agent-upgrade";
-    body["reason"] = request.reason;
-    body["binary"] = request.binary;
-    body["sha256"] = request.sha256;
-    body["progress_deadline_seconds"] =
-        Json::Int64{std::chrono::ceil<std::chrono::seconds>(request.timeout).count()};
-    for (const auto& node : chosen.nodes) {
-        body["nodes"].append(node.name);
-    }
-    const auto before = reports_by_name(agents, chosen.nodes);
-    const auto line = [&](const std::string& name, SteadyTime::duration took) {
-        const auto node = std::ranges::find(chosen.nodes, name, &NodeIdentity::name);
-        const UpgradeOutcome outcome{.before = before.at(name),
-                                     .after = reports_by_name(agents, {*node}).at(name),
-                                     .took = took};
-        record_node(terminal,
-                    {.name = name, .state = outcome.after.state, .message = describe(outcome)});
-        return upgraded_line(terminal, name, outcome);
-    };
-    // The timeout is per node. The extra one lets the coordinator report a stuck node first.
-    const auto most = request.timeout * (std::ssize(chosen.nodes) + 1);
-    return have_done(choice,
-                     {.request = body,
-                      .waiting = {.choice = waits, .deadline = {.timeout = most}},
-                      .line = line},
-                     terminal);
+    return OrderRequest{.verb = agent_api::Verb::upgrade_agent,
+                        .reason = read.text("reason").value_or("ballast agent upgrade"),
+                        .force_after = {},
+                        .wait = !read.flag("no-wait"),
+                        .timeout = read.duration("timeout"),
+                        .binary = binary.string(),
+                        .sha256 = sha256_hex(content)};
 }
 
 int run_agent_upgrade(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
@@ -93,23 +48,22 @@ int run_agent_upgrade(const Reader& read, const ClusterChoice& choice, Terminal&
     if (!request) {
         return report_error(terminal, request.error());
     }
+    if (const auto code = have_done(
+            choice, agent_upgrade_operation(chosen->folder, *request, chosen->nodes, terminal),
+            terminal)) {
+        return *code;
+    }
     const auto agents = agents_of(chosen->folder);
     if (!agents) {
         return report_error(terminal, agents.error());
     }
-    // One is told directly, whatever the coordinator does, but only a coordinator needs no waiting.
-    if (const bool waits = !read.flag("no-wait"); chosen->nodes.size() > 1 || !waits) {
-        if (const auto code =
-                upgrade_by_coordinator(*request, waits, *chosen, choice, *agents, terminal)) {
-            return *code;
-        }
-    }
     const SystemClock clock;
     InterruptWait interrupts;
-    const UpgradePorts ports{.agents = *agents, .clock = clock, .pause = [&](auto time) {
-                                 return interrupts.wait(time);
-                             }};
-    return upgrade_agents(ports, *request, chosen->nodes, terminal);
+    return give_orders({.agents = *agents,
+                        .clock = clock,
+                        .terminal = terminal,
+                        .pause = [&](auto time) { return interrupts.wait(time); }},
+                       *request, chosen->nodes);
 }
 
 CommandSpec agent_upgrade_spec() {
@@ -122,8 +76,9 @@ CommandSpec agent_upgrade_spec() {
             "Without node names, it upgrades all nodes. Each node's ballast-init verifies the "
             "file's SHA-256, starts the new agent, and rolls back to the previous agent if the new "
             "one fails to start. The command stops at the first failure and leaves the remaining "
-            "nodes unchanged.\nSeveral nodes are upgraded by a coordinator operation (see `ballast "
-            "operations`). Ctrl-C stops the wait, not the operation.",
+            "nodes unchanged.\nThe coordinator runs it as an operation (see `ballast operations`). "
+            "Ctrl-C stops the wait, not the operation. If the coordinator is down, the command "
+            "says so and goes directly to the agents.",
         .arguments = {any_nodes()},
         .options = {{.name = "binary",
                      .value = value(ValueKind::file, "PATH"),
@@ -141,7 +96,7 @@ CommandSpec agent_upgrade_spec() {
             {0, "all selected agents were upgraded"},
             {1, "a node rolled back to the previous agent, or the node or file does not exist"},
             {3, "an agent is not responding"},
-            {4, "the request was refused; the error includes a code, such as ON_HOLD"},
+            {4, "an agent refused the binary, or another operation has not ended"},
             {5, "a new agent was not ready before the timeout"}}};
 }
 

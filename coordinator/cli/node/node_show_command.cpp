@@ -44,10 +44,6 @@ std::string next_step(const NodeIdentity& node, const ClusterFolder& folder,
                                  : "; `ballast events` can still read the node's files");
 }
 
-void print(const Answer& answer, OutputFormat format, Terminal& terminal) {
-    terminal.write(format == OutputFormat::yaml ? answer.yaml() : answer.json());
-}
-
 int run_node_show(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto chosen = find_nodes(choice, {read.argument()});
     if (!chosen) {
@@ -73,8 +69,8 @@ int run_node_show(const Reader& read, const ClusterChoice& choice, Terminal& ter
             terminal.suggested(node_page(node, status, told, terminal, SystemClock().wall())));
     } else {
         // As the agent said it, whatever that has.
-        print(report ? to_answer(parse_json(*answer).value()) : to_answer(status), read.output(),
-              terminal);
+        terminal.write(structured_text(report ? parse_json(*answer).value() : to_answer(status),
+                                       read.output()));
     }
     return !report ? kExitUnreachable : report->ready ? kExitDone : kExitNo;
 }

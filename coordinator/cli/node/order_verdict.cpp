@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "common/agent_api/stop_purpose.hpp"
+#include "coordinator/operations/new_agents.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -86,6 +87,34 @@ OrderVerdict judge_order(Verb verb, const std::string& before, const NodeReport&
         default:
             return {};
     }
+}
+
+OrderVerdict judge_upgrade(const NodeReport& before, const NodeReport& report,
+                           const std::optional<CommandState>& command) {
+    const bool is_same_agent = report.agent_pid == before.agent_pid;
+    if (command && command->state == "failed") {
+        return is_same_agent
+                   ? OrderVerdict{Step::refused, "nothing was changed: " + command->message}
+                   : OrderVerdict{Step::failed,
+                                  "rolled back to the previous agent: " + command->message};
+    }
+    if (!command || command->state != "done" || is_same_agent) {
+        return {};
+    }
+    const auto loss =
+        coordinator::why_jvm_was_lost(before.incarnation, report.incarnation, report.intent);
+    return loss.empty() ? OrderVerdict{Step::done, describe_upgrade(before, report)}
+                        : OrderVerdict{Step::failed, "the agent was upgraded, but " + loss};
+}
+
+std::string describe_upgrade(const NodeReport& before, const NodeReport& after) {
+    const auto version_in = [](const NodeReport& report) {
+        return report.versions.agent.empty() ? "(unknown version)" : report.versions.agent;
+    };
+    return fmt::format(
+        "agent {} -> {}, pid {} -> {}, {}", version_in(before), version_in(after), before.agent_pid,
+        after.agent_pid,
+        after.pid == 0 ? "no JVM is running" : fmt::format("JVM {} kept running", after.pid));
 }
 
 }  // namespace ballast::cli

@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "common/agent_api/at_once.hpp"
-#include "common/agent_api/old_versions.hpp"
 #include "common/agent_api/stop_purpose.hpp"
 #include "common/base/display_width.hpp"
 #include "common/base/units.hpp"
@@ -83,7 +82,7 @@ Failure to_failure(const Errand& errand, const Error& error) {
 
 // A restart that the agent itself suggests gets the disk reserve.
 bool suggests_restart(const NodeReport& report) {
-    return report.next_start && agent_api::advises_restart(*report.next_start);
+    return report.next_start && report.next_start->restart_helps.value_or(false);
 }
 
 class Orders {
@@ -100,6 +99,8 @@ class Orders {
             errand.order.node = node;
             errand.order.command = agent_api::make_command(request.verb, request.reason);
             errand.order.command.force_after = request.force_after;
+            errand.order.command.binary = request.binary;
+            errand.order.command.sha256 = request.sha256;
             errands_.push_back(std::move(errand));
         }
     }
@@ -165,7 +166,7 @@ class Orders {
                 errand.before = report->incarnation;
                 errand.first_report = *report;
                 if (request_.verb == Verb::stop) {
-                    set_stop_purpose(errand.order.command, "", *report);
+                    errand.order.command.stopped_for = "";
                 }
                 if (auto there = already_there(request_.verb, *report)) {
                     settle(errand, Colour::green, *std::move(there));
@@ -237,11 +238,15 @@ class Orders {
     void take(Errand& errand, const NodeReport& report, const Result<CommandState>& command) const {
         errand.colour = state_colour(report.state, report.ready);
         errand.text = report.reason;
-        const OrderVerdict verdict = judge_order(request_.verb, errand.before, report,
-                                                 command ? std::optional(*command) : std::nullopt);
+        const auto state = command ? std::optional(*command) : std::nullopt;
+        const OrderVerdict verdict = request_.verb == Verb::upgrade_agent
+                                         ? judge_upgrade(*errand.first_report, report, state)
+                                         : judge_order(request_.verb, errand.before, report, state);
         if (verdict.step == OrderVerdict::Step::done) {
             const auto took = ports_.clock.steady() - begin_;
             settle(errand, Colour::green, fmt::format("{}, {}", verdict.text, seconds_text(took)));
+        } else if (verdict.step == OrderVerdict::Step::refused) {
+            fail_errand(errand, {kExitRefused, verdict.text, ""});
         } else if (verdict.step == OrderVerdict::Step::failed) {
             fail_errand(errand, {kExitNo, verdict.text,
                                  report.next_step.empty() ? "ballast node show " + errand.name()
@@ -330,10 +335,9 @@ int report(const std::vector<Errand>& errands, Terminal& terminal) {
     return code;
 }
 
-// Restarts the node at `place`. If that fails, it names the later ones.
-int restart_in_turn(const OrderPorts& ports, const OrderRequest& request,
-                    const std::vector<NodeIdentity>& nodes, std::size_t place,
-                    SteadyTime deadline) {
+// Gives the order to the node at `place`. If that fails, it names the later ones.
+int order_in_turn(const OrderPorts& ports, const OrderRequest& request,
+                  const std::vector<NodeIdentity>& nodes, std::size_t place, SteadyTime deadline) {
     int code = report(Orders(ports, request, {nodes[place]}, deadline).run(), ports.terminal);
     if (code == kExitDone && place + 1 < nodes.size() && ports.clock.steady() >= deadline) {
         print_problem(ports.terminal,
@@ -379,12 +383,13 @@ int report_silence(const std::vector<NodeIdentity>& nodes, const Error& error, T
 int give_orders(const OrderPorts& ports, const OrderRequest& request,
                 const std::vector<NodeIdentity>& nodes) {
     const SteadyTime deadline = ports.clock.steady() + request.timeout;
-    if (request.verb != Verb::restart) {
+    const bool is_upgrade = request.verb == Verb::upgrade_agent;
+    if (request.verb != Verb::restart && !is_upgrade) {
         return report(Orders(ports, request, nodes, deadline).run(), ports.terminal);
     }
     for (std::size_t i = 0; i < nodes.size(); ++i) {
-        if (const int code = restart_in_turn(ports, request, nodes, i, deadline);
-            code != kExitDone) {
+        const auto ends = is_upgrade ? ports.clock.steady() + request.timeout : deadline;
+        if (const int code = order_in_turn(ports, request, nodes, i, ends); code != kExitDone) {
             return code;
         }
     }
@@ -417,8 +422,7 @@ int restart_sick_nodes(const OrderPorts& ports, const OrderRequest& request,
         if (const auto& seen = *(reports.begin() + (worst - found.begin())); !seen) {
             return report_silence(nodes, seen.error(), ports.terminal);
         }
-        if (const int code = restart_in_turn(ports, request, nodes, 0, deadline);
-            code != kExitDone) {
+        if (const int code = order_in_turn(ports, request, nodes, 0, deadline); code != kExitDone) {
             return code;
         }
         nodes.erase(nodes.begin());

@@ -21,10 +21,13 @@ struct OrderRequest {
     std::string reason;
     std::optional<std::chrono::seconds> force_after;
     bool wait = true;
-    std::chrono::milliseconds timeout{0};  // for all the nodes together
+    std::chrono::milliseconds timeout{0};  // for all the nodes together; of an upgrade, for each
     bool force = false;                    // A stop or restart is not checked.
     bool allow_unavailable = false;
     bool waits_for_turn = false;  // It waits until the stop is safe, instead of being refused.
+    // These two describe the new agent of an upgrade. The path is one on the nodes' hosts.
+    std::string binary = {};
+    std::string sha256 = {};
 };
 
 // What it needs; all outlive it. One thread.
@@ -37,7 +40,7 @@ struct OrderPorts {
     StopJudge judge_stop = {};
 };
 
-// All nodes at once, but a restart goes one node after the other and ends at the first failure. A
+// All nodes at once, but a restart or an upgrade goes one by one and ends at the first failure. A
 // line for each node on standard output, what went wrong on standard error. The exit code: that of
 // the first node, in their order, that is not where it should be.
 int give_orders(const OrderPorts& ports, const OrderRequest& request,

@@ -67,6 +67,18 @@ bool await_coordinator(const ClusterFolder& folder) {
 
 }  // namespace
 
+std::expected<Json::Value, int> follow_nodes(const Coordinator& coordinator,
+                                             const Json::Value& operation,
+                                             const SeveralNodes& nodes, Terminal& terminal) {
+    LiveArea area(terminal);
+    std::set<std::string> told;
+    auto end = watch_operation(coordinator, operation["id"].asString(), terminal,
+                               [&](const auto& now) { show(now, nodes, told, area, terminal); },
+                               {.timeout = nodes.waiting.deadline.timeout});
+    area.clear();
+    return end;
+}
+
 int report_end(const Json::Value& operation, Terminal& terminal) {
     const auto id = operation["id"].asString();
     const auto state = operation["state"].asString();
@@ -120,13 +132,7 @@ std::optional<int> have_done(const ClusterChoice& choice, const SeveralNodes& no
         return std::nullopt;
     }
     const auto follow = [&](const Coordinator& coordinator, const Json::Value& operation) {
-        LiveArea area(terminal);
-        std::set<std::string> told;
-        const auto end =
-            watch_operation(coordinator, operation["id"].asString(), terminal,
-                            [&](const auto& now) { show(now, nodes, told, area, terminal); },
-                            {.timeout = nodes.waiting.deadline.timeout});
-        area.clear();
+        const auto end = follow_nodes(coordinator, operation, nodes, terminal);
         return end ? report_end(*end, terminal) : end.error();
     };
     return run_operation({.request = nodes.request, .waiting = nodes.waiting, .follow = follow},

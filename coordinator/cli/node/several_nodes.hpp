@@ -5,6 +5,7 @@
 #include <json/value.h>
 
 #include <chrono>
+#include <expected>
 #include <functional>
 #include <optional>
 #include <string>
@@ -13,6 +14,7 @@
 #include "coordinator/cli/client/cluster_choice.hpp"
 #include "coordinator/cli/frame/deadline.hpp"
 #include "coordinator/cli/output/terminal.hpp"
+#include "coordinator/host/client/coordinator_client.hpp"
 
 namespace ballast::cli {
 
@@ -26,6 +28,11 @@ struct SeveralNodes {
 // Returns the exit code. If the coordinator does not answer at all, it says so and returns nothing.
 std::optional<int> have_done(const ClusterChoice& choice, const SeveralNodes& nodes,
                              Terminal& terminal);
+
+// Prints the line of each node that is done, and returns as watch_operation() does.
+std::expected<Json::Value, int> follow_nodes(const Coordinator& coordinator,
+                                             const Json::Value& operation,
+                                             const SeveralNodes& nodes, Terminal& terminal);
 
 // What went wrong, and the nodes that were not touched, on standard error; the exit code of an
 // operation that moves no more.

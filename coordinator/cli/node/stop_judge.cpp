@@ -83,8 +83,7 @@ Result<StopVerdict> reserve_at_coordinator(const ClusterFolder& folder,
     const auto answer = ask_coordinator(
         server, {.method = "POST", .target = "/v1/stop-reservations", .body = to_json(body)});
     if (!answer) {
-        return std::unexpected(answer.error().code == http::kUnknownRoute ? outdated_coordinator()
-                                                                          : answer.error());
+        return std::unexpected(answer.error());
     }
     StopVerdict verdict{.is_excusable = (*answer)["excusable"] == true,
                         .is_settling = (*answer)["settling"] == true};
@@ -114,11 +113,10 @@ StopJudge make_stop_judge(const ClusterChoice& choice, const ClusterFolder& fold
         }
         const auto absence = coordinator_absence(folder);
         auto verdict = judge_requested_stop(own->read(), request);
-        if (absence) {
-            choice.on_acting_directly(*absence);
-        } else if (!verdict.is_harmless) {
+        if (!absence && !verdict.is_harmless) {
             return served;
         }
+        choice.on_acting_directly(absence.value_or(served.error()));
         if (verdict.stop.answer == coordinator::Answer::yes) {
             own.reset();
         }

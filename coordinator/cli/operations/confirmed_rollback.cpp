@@ -1,6 +1,5 @@
 #include "coordinator/cli/operations/confirmed_rollback.hpp"
 
-#include "common/agent_api/old_versions.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 
 namespace ballast::cli {
@@ -17,7 +16,7 @@ Result<Json::Value> start_rollback(const PostRollback& post, ConfirmFlags flags,
         const auto& refusal = operation.error();
         if (refusal.code == "CLIENT_ERRORS") {
             return fail(refusal.kind,
-                        agent_api::without_api_advice(refusal.message) +
+                        refusal.message +
                             "; if that is intended, add --allow-client-errors",
                         refusal.code);
         }
@@ -27,7 +26,7 @@ Result<Json::Value> start_rollback(const PostRollback& post, ConfirmFlags flags,
         if ((!may_lose && !less_secure) || body.isMember(member)) {
             return operation;
         }
-        print_warning(terminal, agent_api::without_api_advice(refusal.message));
+        print_warning(terminal, refusal.message);
         if (const auto confirmed = confirm_change(may_lose, less_secure, flags, terminal);
             !confirmed) {
             return fail(confirmed.error().kind, confirmed.error().message, refusal.code);

@@ -102,7 +102,7 @@ class Watch {
                 print(operation, format_, operation_page, terminal_);
             }
         } else if (auto essence = essence_of(operation); essence != shown_) {
-            terminal_.write(stream_item(to_answer(operation), format_));
+            terminal_.write(stream_item(operation, format_));
             shown_ = std::move(essence);
         }
     }

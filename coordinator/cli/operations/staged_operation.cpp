@@ -2,7 +2,6 @@
 
 #include <fmt/format.h>
 
-#include "common/agent_api/old_versions.hpp"
 #include "common/base/json.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/output/errors.hpp"
@@ -11,21 +10,13 @@
 #include "coordinator/operations/kinds.hpp"
 #include "coordinator/platform/local/coordinator_process.hpp"
 #include "coordinator/platform/local/program_folder.hpp"
-#include "coordinator/state/cluster_index.hpp"
 #include "coordinator/state/file_lock.hpp"
-#include "coordinator/state/helm_release.hpp"
 #include "coordinator/state/newest_version.hpp"
 
 namespace ballast::cli {
 namespace {
 
 constexpr const char* kStagedPlanPath = "/v1/plan/operation";
-
-Result<void> replace_outdated_coordinator(const ClusterChoice& choice) {
-    TRY(const auto folder, find_cluster(choice.name, choice.dir));
-    return runs_elsewhere(folder) ? std::unexpected(outdated_coordinator())
-                                  : restart_local_coordinator(folder);
-}
 
 }  // namespace
 
@@ -54,13 +45,8 @@ Result<Json::Value> plan_staged(const Json::Value& request, const ClusterChoice&
                                kPlans);
     };
     auto plan = ask_once();
-    const bool is_outdated = !plan && (agent_api::lacks_route(plan.error(), kStagedPlanPath) ||
-                                       agent_api::lacks_operation_kind(plan.error()));
-    if (is_outdated) {
-        TRY_VOID(replace_outdated_coordinator(choice));
-    }
     const auto is_settled = [&] {
-        return plan ? std::as_const(*plan)["refusal"]["code"] != kNotKnown : !is_outdated;
+        return !plan || std::as_const(*plan)["refusal"]["code"] != kNotKnown;
     };
     if (!is_settled()) {
         repeat_until(kLearns, [&] {
@@ -99,11 +85,7 @@ Json::Value unfinished_operation(const Json::Value& request, const ClusterChoice
     const auto answer = ask(choice, {.target = "/v1/operations"}).value_or(Json::Value());
     for (const auto& operation : answer["operations"]) {
         const auto& state = operation["state"];
-        // Operations of earlier releases have only a reason.
-        const bool is_same = operation.isMember("subject")
-                                 ? operation["subject"] == coordinator::subject_of(request)
-                                 : operation["reason"] == request["reason"];
-        if (operation["kind"] == request["kind"] && is_same && state != "DONE" &&
+        if (operation["subject"] == coordinator::subject_of(request) && state != "DONE" &&
             state != "CANCELLED" && state != "CANCELLING") {
             return operation;
         }

@@ -14,8 +14,7 @@ namespace ballast::cli {
 Result<void> restart_local_coordinator(const ClusterFolder& folder);
 
 // POST /v1/plan/operation. A coordinator that has just started gets half a minute to learn the
-// cluster's state, and one on this host that is too old for the request is restarted first. A
-// refusal is part of the answer. Errors: as ask_coordinator(); refused (COORDINATOR_OUTDATED).
+// cluster's state. A refusal is part of the answer. Errors: as ask_coordinator().
 Result<Json::Value> plan_staged(const Json::Value& request, const ClusterChoice& choice);
 
 // Why that plan cannot start now: its refusal, or OPERATION_ACTIVE.

@@ -68,11 +68,10 @@ void print_structured_result(Terminal& terminal, int exit_code) {
     if (exit_code != 0) {
         root["error"] = error_object(terminal, exit_code);
     }
-    const auto answer = to_answer(root);
     // A bare error takes one line, because `logs` and `events` are read line by line.
-    terminal.write_result(terminal.format() == OutputFormat::yaml ? answer.yaml()
-                          : collected                             ? answer.json()
-                                                                  : answer.json_line());
+    terminal.write_result(collected || terminal.format() == OutputFormat::yaml
+                              ? structured_text(root, terminal.format())
+                              : json_line(root));
 }
 
 }  // namespace ballast::cli

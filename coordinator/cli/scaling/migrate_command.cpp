@@ -54,7 +54,7 @@ struct Migration {
 Result<Json::Value> Migration::request() const {
     contract::KraftMigration request{.goal = options.goal,
                                      .allow_unavailable = options.allow_unavailable};
-    // confirm() shows the differences. An older coordinator has neither the route nor the member.
+    // confirm() shows the differences.
     if (options.goal == "finalize") {
         if (const auto compared = comparison();
             compared ? (*compared)["differences"].asUInt64() > 0

@@ -10,6 +10,7 @@
 #include "common/base/display_width.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
+#include "coordinator/cli/client/coordinator_absence.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/operations/operation_exit_codes.hpp"
@@ -35,7 +36,7 @@ Result<Json::Value> scale_request(const ScaleOptions& options) {
                             .remove = options.remove,
                             .purge = options.purge,
                             .rebalance = options.rebalance};
-    if (options.allow_unavailable) {  // An older coordinator refuses the member.
+    if (options.allow_unavailable) {
         request.allow_unavailable = true;
     }
     TRY(request.throttle, parse_throttle(options.throttle));
@@ -198,7 +199,7 @@ int scale_cluster(const ScaleOptions& options, const ClusterChoice& choice, Term
     }
     auto plan = plan_scale(options, *request, choice);
     if (!plan && plan.error().kind == ErrorKind::unreachable && !options.dry_run &&
-        !runs_elsewhere(*folder)) {
+        !runs_elsewhere(*folder) && coordinator_absence(*folder)) {
         terminal.write("the coordinator is not running, so the cluster is started first\n");
         if (const int code = run_up({.dir = folder->root}, terminal); code != kExitDone) {
             return code;
@@ -312,7 +313,7 @@ CommandSpec scale_spec() {
             {0, "scaling is done; without --wait, replicas may still be moving to the new brokers"},
             {1,
              "the operation halted, was paused, cancelled or no longer watched, or left out a "
-             "restart that was not safe"},
+             "part of its work"},
             {3, kNoCoordinator},
             {4, kOperationRefused},
             {5, "--timeout expired; the operation continues"}}};

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "common/base/display_width.hpp"
+#include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/frame/command.hpp"
@@ -26,19 +27,19 @@ Result<std::vector<Acl>> read_acls(const ClusterChoice& choice) {
     return acls_from_json(answer["acls"]);
 }
 
-Answer acl_list_answer(const std::vector<Acl>& acls) {
-    Answer::List list;
+Json::Value acl_list_answer(const std::vector<Acl>& acls) {
+    Json::Value list(Json::arrayValue);
     for (const auto& acl : acls) {
-        list.emplace_back(Answer::Members{
-            {"principal", acl.principal},
-            {"permission", std::string(acl_word(AclPart::permission, acl.permission))},
-            {"operation", std::string(acl_word(AclPart::operation, acl.operation))},
-            {"resource", std::string(acl_word(AclPart::resource, acl.resource))},
-            {"name", acl.name},
-            {"pattern", std::string(acl_word(AclPart::pattern, acl.pattern))},
-            {"host", acl.host}});
+        list.append(
+            json_object({{"principal", acl.principal},
+                         {"permission", std::string(acl_word(AclPart::permission, acl.permission))},
+                         {"operation", std::string(acl_word(AclPart::operation, acl.operation))},
+                         {"resource", std::string(acl_word(AclPart::resource, acl.resource))},
+                         {"name", acl.name},
+                         {"pattern", std::string(acl_word(AclPart::pattern, acl.pattern))},
+                         {"host", acl.host}}));
     }
-    return Answer::Members{{"acls", std::move(list)}};
+    return json_object({{"acls", std::move(list)}});
 }
 
 // One row for all that somebody may do with a thing.
@@ -72,9 +73,8 @@ std::string page_of(std::vector<Acl> acls, const Terminal& terminal) {
 }
 
 void print_acls(const std::vector<Acl>& acls, OutputFormat format, Terminal& terminal) {
-    terminal.write(format == OutputFormat::json   ? acl_list_answer(acls).json()
-                   : format == OutputFormat::yaml ? acl_list_answer(acls).yaml()
-                                                  : page_of(acls, terminal));
+    terminal.write(is_structured(format) ? structured_text(acl_list_answer(acls), format)
+                                         : page_of(acls, terminal));
 }
 
 int run_acl_missing(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
@@ -287,7 +287,7 @@ CommandSpec acl_change_spec(std::string_view path, Handler run, std::string_view
             "allowEveryoneIfNoAclFound, the first ACL on a resource locks all other clients out, "
             "so it needs a confirmation. Removing the last one opens the resource, which needs "
             "--allow-less-security. So does a new right for '*' or ANONYMOUS, if a listener has "
-            "authentication.",
+            "authentication. A deny ACL for '*' needs a confirmation if it overrides an allow ACL.",
         .arguments = {{.value = value(ValueKind::text, "USER"),
                        .help = "User name, or a principal such as User:alice; '*' means all users"},
                       {.value = value(ValueKind::text, "OPERATION"),

@@ -150,6 +150,19 @@ class RotateCommand {
         : read_(read), choice_(choice), folder_(std::move(folder)), terminal_(terminal) {}
 
     int run() {
+        const int code = rotate();
+        if (!unwritten_) {
+            return code;
+        }
+        const int failed =
+            report_error(terminal_, *unwritten_,
+                         fmt::format("take the new CA from the last certificate in {}",
+                                     folder_.ca_certificate().string()));
+        return code == kExitDone ? failed : code;
+    }
+
+  private:
+    int rotate() {
         const bool is_local = site_of(folder_).deployment == Deployment::local;
         const auto absence = coordinator_absence(folder_);
         if (!absence) {
@@ -163,7 +176,6 @@ class RotateCommand {
         return code ? *code : report_not_begun(code.error(), terminal_);
     }
 
-  private:
     const Reader& read_;
     const ClusterChoice& choice_;
     ClusterFolder folder_;
@@ -171,6 +183,7 @@ class RotateCommand {
     Waiting waiting_ = read_waiting(read_);
     std::optional<AuthorityStep> step_;
     std::vector<std::string> left_out_;  // the nodes that did not answer
+    std::optional<Error> unwritten_;     // The file of an earlier rotation may still be there.
 
     std::chrono::milliseconds limit() const {
         return waiting_.deadline.timeout.value_or(kRotationWait);
@@ -193,7 +206,7 @@ class RotateCommand {
             if (const auto written =
                     write_file_durably(new_ca_file(folder_), trusted.back(), kPrivateFile);
                 !written) {
-                print_warning(terminal_, written.error().message);
+                unwritten_ = in_context(written.error(), "the step is done, but a file is missing");
             }
             result["new_ca_file"] = new_ca_file(folder_).string();
         }
@@ -434,7 +447,7 @@ CommandSpec certificates_rotate_spec() {
                      {"ballast certificates rotate --ca", "Start or continue a CA rotation"}},
         .exit_codes = {
             {0, "the certificates were rotated"},
-            {1, "the operation was cancelled, paused or halted"},
+            {1, "the operation was cancelled, paused or halted, or new-ca.crt was not written"},
             {4, "a node or user would be locked out, or another operation is running"},
             {5,
              "the certificates were rotated, but the wait ended before every port presented "

@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include "common/base/display_width.hpp"
+#include "common/base/json.hpp"
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/answer.hpp"
@@ -15,18 +16,6 @@ namespace ballast::cli {
 namespace {
 
 using coordinator::kQuotaTypes;
-
-Answer quota_list_answer(const Json::Value& quotas) {
-    Answer::List list;
-    for (const auto& quota : quotas) {
-        Answer::Members members;
-        for (const std::string name : {"user", "client", "ip", "quotas"}) {
-            members.emplace_back(name, cli::to_answer(quota[name]));
-        }
-        list.emplace_back(std::move(members));
-    }
-    return Answer::Members{{"quotas", std::move(list)}};
-}
 
 std::string quota_page(const Json::Value& quotas, const Terminal& terminal) {
     if (quotas.empty()) {
@@ -54,9 +43,10 @@ int run_quota_list(const Reader& read, const ClusterChoice& choice, Terminal& te
         return report_error(terminal, answer.error());
     }
     const auto& quotas = (*answer)["quotas"];
-    terminal.write(read.output() == OutputFormat::json   ? quota_list_answer(quotas).json()
-                   : read.output() == OutputFormat::yaml ? quota_list_answer(quotas).yaml()
-                                                         : quota_page(quotas, terminal));
+    const auto list =
+        json_object({{"quotas", pick_from_each(quotas, {"user", "client", "ip", "quotas"})}});
+    terminal.write(is_structured(read.output()) ? structured_text(list, read.output())
+                                                : quota_page(quotas, terminal));
     return kExitDone;
 }
 

@@ -108,11 +108,9 @@ std::vector<CommandSpec> secrets_rows() {
          .run = run_secrets_import,
          .summary = "Give the coordinator the CA key and user credentials",
          .text =
-             "Earlier releases kept the CA key and the users' credentials of a cluster on hosts on "
-             "a workstation, and in Kubernetes they kept the credentials only in the coordinator's "
-             "pod. "
-             "This command sends pki/ca.key, pki/replication.password and users/ from the cluster "
-             "directory to the "
+             "A cluster from host bundles needs this before its hosts can join, and so does a "
+             "coordinator that has lost credentials which a workstation still has. The command "
+             "sends pki/ca.key, pki/replication.password and users/ from the cluster directory to the "
              "coordinator.\nIt never replaces a credential that the coordinator has, and it is "
              "safe to run again.",
          .options = {{.name = "from",

@@ -92,12 +92,6 @@ Result<Json::Value> identify_token(const ClusterFolder& folder, const std::strin
                     "create`",
                     caller.error().code);
     }
-    if (!caller && caller.error().code == "NOT_FOUND") {
-        return fail(ErrorKind::refused,
-                    "the coordinator is older than this CLI and has no named tokens; upgrade "
-                    "Ballast on its host and restart it",
-                    kCoordinatorOutdated);
-    }
     return caller;
 }
 

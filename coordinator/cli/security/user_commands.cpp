@@ -27,28 +27,11 @@
 namespace ballast::cli {
 namespace {
 
-// Errors: refused (kNotImported) if only this workstation has credentials of one of the users.
-Result<void> check_users_imported(const ClusterChoice& choice, const ClusterFolder& folder,
-                                  std::vector<std::string> names) {
-    TRY(const auto lacking, users_not_imported(choice, folder, std::move(names)));
-    if (lacking.empty()) {
-        return {};
-    }
-    return fail(
-        ErrorKind::refused,
-        fmt::format("the credentials of {}{} are on this host but not on the coordinator; "
-                    "run `ballast secrets import`",
-                    lacking.front(),
-                    lacking.size() > 1 ? fmt::format(" and {} more", lacking.size() - 1) : ""),
-        kNotImported);
-}
-
 // `verb` is the result's member: created or rotated.
 Result<std::string> issue_user_credentials(const char* path, const char* verb,
                                            const std::string& name, const ClusterChoice& choice,
                                            Terminal& terminal) {
     TRY(const auto folder, find_cluster(choice.name, choice.dir));
-    TRY_VOID(check_users_imported(choice, folder, {name}));
     Json::Value body;
     body["name"] = name;
     TRY(const auto answer, call_admin(choice, {.method = "POST", .path = path, .body = body}));
@@ -75,7 +58,6 @@ Result<std::string> issue_user_credentials(const char* path, const char* verb,
 Result<std::string> delete_user(const std::string& name, const ClusterChoice& choice,
                                 Terminal& terminal) {
     TRY(const auto folder, find_cluster(choice.name, choice.dir));
-    TRY_VOID(check_users_imported(choice, folder, {name}));
     TRY(const auto answer,
         call_admin(choice, {.method = "DELETE", .path = "/v1/users", .query = {{"name", name}}}));
     print_each_warning(terminal, answer["warnings"]);
@@ -94,27 +76,21 @@ Result<std::string> delete_user(const std::string& name, const ClusterChoice& ch
     return answer["message"].asString() + "\n";
 }
 
-// Calls a route that reads the credentials of `users`. If the coordinator is absent, or lacks
-// credentials that this host has, `handler` answers from this host's files, with a warning.
+// Calls a route that reads credentials. If the coordinator is absent, `handler` answers from this
+// host's files, with a warning.
 Result<Json::Value> read_about_users(
-    const ClusterChoice& choice, const ClusterFolder& folder, std::vector<std::string> users,
-    const AdminCall& call, const std::function<Result<Json::Value>(const AdminCluster&)>& handler) {
-    const auto imported = check_users_imported(choice, folder, std::move(users));
-    auto answer = imported ? call_admin(choice, call) : std::unexpected(imported.error());
-    if (answer || !runs_elsewhere(folder)) {
-        return answer;
-    }
-    const auto& error = answer.error();
-    const bool is_down = error.code != kNotImported && coordinator_absence(folder);
-    if (!is_down && error.code != kNotImported) {
+    const ClusterChoice& choice, const ClusterFolder& folder, const AdminCall& call,
+    const std::function<Result<Json::Value>(const AdminCluster&)>& handler) {
+    auto answer = call_admin(choice, call);
+    if (answer || !runs_elsewhere(folder) || !coordinator_absence(folder)) {
         return answer;
     }
     TRY(const auto cluster, direct_cluster(choice));
     auto local = handler(cluster);
     if (!local) {
-        return is_down ? answer : local;
+        return answer;
     }
-    (*local)["warnings"].append("this output is based on the files on this host: " + error.message);
+    (*local)["warnings"].append("this output is based on the files on this host: " + answer.error().message);
     return local;
 }
 
@@ -151,7 +127,7 @@ Result<std::string> fetch_client_config(const ClientConfigOptions& options,
     std::erase_if(query, [](const auto& parameter) { return parameter.second.empty(); });
     TRY(const auto answer,
         read_about_users(
-            choice, folder, {options.user}, {.path = "/v1/client-config", .query = query},
+            choice, folder, {.path = "/v1/client-config", .query = query},
             [&](const AdminCluster& cluster) { return client_settings(cluster, options); }));
     TRY_VOID(write_user_copy(folder, options.user, answer["files"], terminal));
     if (answer.isMember("ca_certificate")) {
@@ -186,7 +162,7 @@ int report(Terminal& terminal, const Result<std::string>& done) {
 
 int run_user_list(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto folder = find_cluster(choice.name, choice.dir);
-    auto answer = folder ? read_about_users(choice, *folder, stored_users(*folder),
+    auto answer = folder ? read_about_users(choice, *folder,
                                             {.path = "/v1/users"}, list_users)
                          : std::unexpected(folder.error());
     if (!answer) {

@@ -5,10 +5,8 @@
 #include <utility>
 
 #include "coordinator/admin/users/user_directory.hpp"
-#include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
-#include "coordinator/state/helm_release.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -43,29 +41,6 @@ Result<Json::Value> users_to_import(const ClusterFolder& folder,
         }
     }
     return users;
-}
-
-Result<std::vector<std::string>> users_not_imported(const ClusterChoice& choice,
-                                                    const ClusterFolder& folder,
-                                                    std::vector<std::string> names) {
-    std::erase_if(names, [&](const std::string& name) {
-        return !is_on_machines(folder) || !is_plain_user_name(name) || is_user_copy(folder, name);
-    });
-    Json::Value body;
-    body["dry_run"] = true;
-    TRY(body["users"], users_to_import(folder, names));
-    std::vector<std::string> lacking;
-    if (body["users"].empty()) {
-        return lacking;
-    }
-    TRY(const auto answer,
-        call_admin(choice, {.method = "POST", .path = "/v1/secrets/import", .body = body}));
-    for (const auto& item : answer["items"]) {
-        if (item["result"].asString() == "imported") {
-            lacking.push_back(item["name"].asString());
-        }
-    }
-    return lacking;
 }
 
 Result<void> write_user_copy(const ClusterFolder& folder, const std::string& name,

@@ -14,8 +14,6 @@
 
 namespace ballast::cli {
 
-constexpr const char* kNotImported = "NOT_IMPORTED";
-
 // Whether the coordinator has, or once had, the same files. Such a user is not imported again,
 // because it may have been rotated or deleted from another workstation since.
 bool is_user_copy(const ClusterFolder& folder, const std::string& name);
@@ -24,12 +22,6 @@ Result<void> mark_user_copy(const ClusterFolder& folder, const std::string& name
 // The member "users" of an import request. Errors: io.
 Result<Json::Value> users_to_import(const ClusterFolder& folder,
                                     const std::vector<std::string>& names);
-
-// Those of `names` whose originals are in `folder` and which the coordinator lacks. Empty unless
-// the cluster runs on hosts. Errors: io, and those of call_admin().
-Result<std::vector<std::string>> users_not_imported(const ClusterChoice& choice,
-                                                    const ClusterFolder& folder,
-                                                    std::vector<std::string> names);
 
 // Writes the member "files" of an answer to users/NAME. An original that differs is kept as
 // FILE.replaced, with a warning. Errors: io.

@@ -7,6 +7,7 @@
 #include <cmath>
 
 #include "common/base/display_width.hpp"
+#include "common/base/json.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/table.hpp"
 
@@ -30,9 +31,6 @@ double milliseconds(Microseconds time) {
 double seconds(Microseconds time) {
     return tenths(time, std::chrono::seconds{1});
 }
-Answer number(std::uint64_t count) {
-    return {static_cast<std::int64_t>(count)};
-}
 
 std::string short_time(Microseconds time) {
     return time < std::chrono::seconds{1} ? fmt::format("{} ms", std::llround(milliseconds(time)))
@@ -44,90 +42,90 @@ std::string size_text(std::uint64_t bytes) {
                                  : fmt::format("{} MiB", bytes / kKibi / kKibi);
 }
 
-Answer::Members latency_members(const judge::Latencies& latencies) {
-    return {{"acknowledged", number(latencies.count)},
-            {"p50_ms", milliseconds(latencies.p50)},
-            {"p99_ms", milliseconds(latencies.p99)},
-            {"p999_ms", milliseconds(latencies.p999)},
-            {"longest_ms", milliseconds(latencies.longest)}};
+Json::Value latency_members(const judge::Latencies& latencies) {
+    return json_object({{"acknowledged", latencies.count},
+                        {"p50_ms", milliseconds(latencies.p50)},
+                        {"p99_ms", milliseconds(latencies.p99)},
+                        {"p999_ms", milliseconds(latencies.p999)},
+                        {"longest_ms", milliseconds(latencies.longest)}});
 }
 
-Answer stall_list(const std::vector<judge::Stall>& stalls) {
-    Answer::List list;
+Json::Value stall_list(const std::vector<judge::Stall>& stalls) {
+    Json::Value list(Json::arrayValue);
     for (const auto& stall : stalls) {
-        list.emplace_back(Answer::Members{{"partition", stall.partition},
-                                          {"from", to_rfc3339(stall.from, true)},
-                                          {"ms", milliseconds(stall.length)}});
+        list.append(json_object({{"partition", stall.partition},
+                                 {"from", to_rfc3339(stall.from, true)},
+                                 {"ms", milliseconds(stall.length)}}));
     }
     return list;
 }
 
-Answer period_answer(const judge::PeriodReport& period) {
-    Answer::Members members{{"seconds", seconds(period.length)}, {"failed", number(period.failed)}};
-    std::ranges::move(latency_members(period.latencies), std::back_inserter(members));
-    members.emplace_back("longest_without_ack", stall_list(period.longest));
+Json::Value period_answer(const judge::PeriodReport& period) {
+    auto members = latency_members(period.latencies);
+    members["seconds"] = seconds(period.length);
+    members["failed"] = period.failed;
+    members["longest_without_ack"] = stall_list(period.longest);
     return members;
 }
 
-Answer second_list(const std::vector<judge::Second>& all) {
-    Answer::List list;
+Json::Value second_list(const std::vector<judge::Second>& all) {
+    Json::Value list(Json::arrayValue);
     for (const auto& second : all) {
-        Answer::Members members{{"at", to_rfc3339(second.at, true)},
-                                {"failed", number(second.failed)}};
-        std::ranges::move(latency_members(second.latencies), std::back_inserter(members));
-        list.emplace_back(std::move(members));
+        auto members = latency_members(second.latencies);
+        members["at"] = to_rfc3339(second.at, true);
+        members["failed"] = second.failed;
+        list.append(std::move(members));
     }
     return list;
 }
 
-Answer consumer_list(const std::vector<judge::ConsumerReport>& consumers) {
-    Answer::List list;
+Json::Value consumer_list(const std::vector<judge::ConsumerReport>& consumers) {
+    Json::Value list(Json::arrayValue);
     for (const auto& consumer : consumers) {
-        list.emplace_back(
-            Answer::Members{{"name", consumer.name},
-                            {"received", number(consumer.received)},
-                            {"missed", number(consumer.missed)},
-                            {"rebalances", number(consumer.rebalances)},
-                            {"longest_before_ms", milliseconds(consumer.before.longest)},
-                            {"longest_ms", milliseconds(consumer.during.longest)}});
+        list.append(json_object({{"name", consumer.name},
+                                 {"received", consumer.received},
+                                 {"missed", consumer.missed},
+                                 {"rebalances", consumer.rebalances},
+                                 {"longest_before_ms", milliseconds(consumer.before.longest)},
+                                 {"longest_ms", milliseconds(consumer.during.longest)}}));
     }
     return list;
 }
 
-Answer to_answer(const judge::Report& report) {
-    Answer::Members errors;
+Json::Value to_answer(const judge::Report& report) {
+    Json::Value errors(Json::objectValue);
     for (const auto& [name, count] : report.errors) {
-        errors.emplace_back(name, number(count));
+        errors[name] = count;
     }
-    Answer::List unread;
+    Json::Value unread(Json::arrayValue);
     for (const auto partition : report.unread) {
-        unread.emplace_back(partition);
+        unread.append(partition);
     }
-    return Answer::Members{
-        {"topic", report.topic},
-        {"partitions", report.partitions},
-        {"clean", report.clean()},
-        {"acknowledged", number(report.acknowledged)},
-        {"failed", number(report.failed)},
-        {"strict_failed", number(report.strict_failed)},
-        {"errors", std::move(errors)},
-        {"lost", number(report.lost)},
-        {"duplicated", number(report.duplicated)},
-        {"reordered", number(report.reordered)},
-        {"unread", std::move(unread)},
-        {"not_judged", stall_list(report.not_judged)},
-        {"before", period_answer(report.before)},
-        {"during", period_answer(report.during)},
-        {"stalls", stall_list(report.stalls)},
-        {"consumers", consumer_list(report.consumers)},
-        {"partition_seconds",
-         Answer::Members{{"offline", seconds(report.times.offline)},
-                         {"under_min_isr", seconds(report.times.under_min_isr)},
-                         {"under_replicated", seconds(report.times.under_replicated)}}},
-        {"unseen_seconds", seconds(report.times.unseen)},
-        {"leader_moves", number(report.times.leader_moves)},
-        {"catch_up_bytes", number(report.times.catch_up_bytes)},
-        {"per_second", second_list(report.seconds)}};
+    return json_object(
+        {{"topic", report.topic},
+         {"partitions", report.partitions},
+         {"clean", report.clean()},
+         {"acknowledged", report.acknowledged},
+         {"failed", report.failed},
+         {"strict_failed", report.strict_failed},
+         {"errors", std::move(errors)},
+         {"lost", report.lost},
+         {"duplicated", report.duplicated},
+         {"reordered", report.reordered},
+         {"unread", std::move(unread)},
+         {"not_judged", stall_list(report.not_judged)},
+         {"before", period_answer(report.before)},
+         {"during", period_answer(report.during)},
+         {"stalls", stall_list(report.stalls)},
+         {"consumers", consumer_list(report.consumers)},
+         {"partition_seconds",
+          json_object({{"offline", seconds(report.times.offline)},
+                       {"under_min_isr", seconds(report.times.under_min_isr)},
+                       {"under_replicated", seconds(report.times.under_replicated)}})},
+         {"unseen_seconds", seconds(report.times.unseen)},
+         {"leader_moves", report.times.leader_moves},
+         {"catch_up_bytes", report.times.catch_up_bytes},
+         {"per_second", second_list(report.seconds)}});
 }
 
 std::string latency_table(const judge::Report& report, const Terminal& terminal) {
@@ -217,8 +215,7 @@ std::string verdict_lines(const judge::Report& report, const Terminal& terminal)
 std::string render_report(const judge::Report& report, OutputFormat format,
                           const Terminal& terminal) {
     if (format != OutputFormat::text) {
-        const auto answer = to_answer(report);
-        return format == OutputFormat::yaml ? answer.yaml() : answer.json();
+        return structured_text(to_answer(report), format);
     }
     std::string out =
         verdict_lines(report, terminal) + "\n" + latency_table(report, terminal) + "\n";

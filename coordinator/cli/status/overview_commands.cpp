@@ -58,7 +58,7 @@ int watch_top(const Coordinator& coordinator, OutputFormat format, Terminal& ter
             return report_error(terminal, nodes.error());
         }
         if (is_structured(format)) {
-            terminal.write(stream_item(cli::to_answer(*nodes), format));
+            terminal.write(stream_item(*nodes, format));
         } else if (terminal.is_tty()) {
             area.show(to_live_lines(top_page(*nodes, terminal)));
         } else {

@@ -147,9 +147,6 @@ std::string restart_line(const Json::Value& health) {
     if (!health["restart_blocked"].asBool()) {
         return "a rolling restart is safe now (`ballast plan roll` shows the order)\n";
     }
-    if (nodes.empty()) {  // an older coordinator's
-        return "some nodes must not be stopped now (check a node with `ballast may-stop NODE`)\n";
-    }
     std::erase(nodes, "");
     if (nodes.empty()) {
         return "a rolling restart is not possible now\n";

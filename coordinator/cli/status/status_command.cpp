@@ -51,8 +51,7 @@ std::string coordinator_line(const ClusterFolder& folder, ClusterStatus& status)
             status.notes.push_back(finding["message"].asString());
         }
     }
-    // Only the first release does not report its version.
-    const auto running = health->get("coordinator_version", "0.1.0").asString();
+    const auto running = coordinator_version(*health);
     if (running != version()) {
         status.notes.push_back(
             fmt::format("this CLI is Ballast {}, but the coordinator runs {}", version(), running));

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "common/base/display_width.hpp"
+#include "common/base/json.hpp"
 #include "common/base/units.hpp"
 #include "coordinator/cli/output/table.hpp"
 
@@ -140,32 +141,33 @@ std::string attention(const ClusterStatus& status, const Terminal& terminal, Wal
 
 }  // namespace
 
-Answer to_answer(const NodeStatus& node) {
-    return Answer::Members{{"name", node.name},
-                           {"role", to_string(node.role)},
-                           {"id", node.id},
-                           {"state", node.state},
-                           {"ready", node.ready},
-                           {"code", node.code},
-                           {"reason", node.reason},
-                           {"since", node.since},
-                           {"pid", node.pid},
-                           {"agent_pid", node.agent_pid},
-                           {"address", node.address},
-                           {"restarts", node.restarts},
-                           {"heap_bytes", node.heap_bytes},
-                           {"rss_bytes", node.rss_bytes},
-                           {"config_revision", node.config_revision},
-                           {"drained", node.drained}};
+Json::Value to_answer(const NodeStatus& node) {
+    return json_object({{"name", node.name},
+                        {"role", std::string(to_string(node.role))},
+                        {"id", node.id},
+                        {"state", node.state},
+                        {"ready", node.ready},
+                        {"code", node.code},
+                        {"reason", node.reason},
+                        {"since", node.since},
+                        {"pid", node.pid},
+                        {"agent_pid", node.agent_pid},
+                        {"address", node.address},
+                        {"restarts", node.restarts},
+                        {"heap_bytes", node.heap_bytes},
+                        {"rss_bytes", node.rss_bytes},
+                        {"config_revision", node.config_revision},
+                        {"drained", node.drained}});
 }
 
-Answer to_answer(const ClusterStatus& status) {
-    Answer::List nodes;
+Json::Value to_answer(const ClusterStatus& status) {
+    Json::Value nodes(Json::arrayValue);
     for (const NodeStatus& node : status.nodes) {
-        nodes.push_back(to_answer(node));
+        nodes.append(to_answer(node));
     }
-    return Answer::Members{
-        {"cluster", status.cluster}, {"bootstrap", status.bootstrap}, {"nodes", std::move(nodes)}};
+    return json_object({{"cluster", status.cluster},
+                        {"bootstrap", status.bootstrap},
+                        {"nodes", std::move(nodes)}});
 }
 
 std::string age_in_words(WallTime since, WallTime now) {
@@ -194,11 +196,8 @@ Colour state_colour(const std::string& state, bool ready) {
 
 std::string render_status(const ClusterStatus& status, OutputFormat format,
                           const Terminal& terminal, WallTime now) {
-    if (format == OutputFormat::json) {
-        return to_answer(status).json();
-    }
-    if (format == OutputFormat::yaml) {
-        return to_answer(status).yaml();
+    if (is_structured(format)) {
+        return structured_text(to_answer(status), format);
     }
     const bool wide = format == OutputFormat::wide;
     Table table(columns(wide));

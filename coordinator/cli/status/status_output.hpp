@@ -11,8 +11,8 @@
 namespace ballast::cli {
 
 // The JSON contract of `status -o json`, and one of its nodes.
-Answer to_answer(const ClusterStatus& status);
-Answer to_answer(const NodeStatus& node);
+Json::Value to_answer(const ClusterStatus& status);
+Json::Value to_answer(const NodeStatus& node);
 
 // In any format; `now` is for ages. A table starts with a line on the whole cluster and ends with a
 // line for each thing that is wrong: node, state, code, reason, since when.

@@ -105,9 +105,7 @@ int run_top_clients(const Reader& read, const Coordinator& coordinator, Terminal
     const auto started = ask_coordinator(
         coordinator, {.method = "POST", .target = kClientLoadPath, .body = to_json(body)});
     if (!started) {
-        return report_error(terminal, started.error().kind == ErrorKind::not_found
-                                          ? outdated_coordinator()
-                                          : started.error());
+        return report_error(terminal, started.error());
     }
     if (!is_structured(read.output())) {
         terminal.write_error(

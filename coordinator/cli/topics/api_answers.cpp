@@ -40,24 +40,20 @@ void add_page(Json::Value& all, Json::Value page, std::initializer_list<const ch
     all = std::move(page);
 }
 
-Answer::Members pick_members(const Json::Value& object, std::initializer_list<const char*> names) {
-    Answer::Members members;
+Json::Value pick_members(const Json::Value& object, std::initializer_list<const char*> names) {
+    Json::Value members(Json::objectValue);
     for (const auto* const name : names) {
-        members.emplace_back(name, to_answer(object[name]));
+        members[name] = object[name];
     }
     return members;
 }
 
-Answer pick_from_each(const Json::Value& array, std::initializer_list<const char*> names) {
-    Answer::List list;
+Json::Value pick_from_each(const Json::Value& array, std::initializer_list<const char*> names) {
+    Json::Value list(Json::arrayValue);
     for (const auto& object : array) {
-        list.emplace_back(pick_members(object, names));
+        list.append(pick_members(object, names));
     }
     return list;
-}
-
-std::string structured_text(const Answer& answer, OutputFormat format) {
-    return format == OutputFormat::yaml ? answer.yaml() : answer.json();
 }
 
 std::string number_cell(const Json::Value& number) {
@@ -76,12 +72,6 @@ bool effect_blocks_writes(const Json::Value& effect) {
     return effect["kind"] == "locks_clients_out" && effect["key"] == guard::kMinIsrKey;
 }
 
-// A coordinator of 0.2.0 does not say which effects need a consent.
-bool effect_asks(const Json::Value& effect) {
-    return effect["needs_consent"].asBool() || effect["kind"] == "loses_records" ||
-           effect_blocks_writes(effect);
-}
-
 }  // namespace
 
 bool weakens_security(const Json::Value& plan) {
@@ -97,7 +87,7 @@ std::string harm_to_confirm(const Json::Value& plan) {
     if (plan["losses"].empty()) {
         const bool asks =
             std::any_of(effects.begin(), effects.end(), [](const Json::Value& effect) {
-                return effect["kind"] != "weakens_security" && effect_asks(effect);
+                return effect["kind"] != "weakens_security" && effect["needs_consent"].asBool();
             });
         if (blocks) {
             return "Writes may fail.";
@@ -109,10 +99,9 @@ std::string harm_to_confirm(const Json::Value& plan) {
 }
 
 void accept_losses(Json::Value& request, const Json::Value& plan, bool has_yes) {
-    // A coordinator of an earlier release lists no effects.
-    request["accept_loss"] = has_yes || (!plan["losses"].empty() && plan["effects"].empty());
+    request["accept_loss"] = has_yes;
     for (const auto& effect : plan["effects"]) {
-        if (effect_asks(effect)) {
+        if (effect["needs_consent"].asBool()) {
             request["accept_effects"].append(effect["id"]);
         }
     }

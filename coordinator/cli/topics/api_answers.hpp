@@ -20,12 +20,9 @@ Result<Json::Value> call_all_pages(const ClusterChoice& choice, AdminCall call,
 // text appears once. "a.b" names a member of a member.
 void add_page(Json::Value& all, Json::Value page, std::initializer_list<const char*> arrays);
 
-// The named members in this order. `-o json` prints fewer members than the API returns.
-Answer::Members pick_members(const Json::Value& object, std::initializer_list<const char*> names);
-Answer pick_from_each(const Json::Value& array, std::initializer_list<const char*> names);
-
-// JSON, unless the format is YAML.
-std::string structured_text(const Answer& answer, OutputFormat format);
+// The named members. `-o json` prints fewer members than the API returns.
+Json::Value pick_members(const Json::Value& object, std::initializer_list<const char*> names);
+Json::Value pick_from_each(const Json::Value& array, std::initializer_list<const char*> names);
 
 // "-" for null.
 std::string number_cell(const Json::Value& number);

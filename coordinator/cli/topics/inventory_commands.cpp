@@ -49,7 +49,7 @@ int run_export(const Reader& read, const ClusterChoice& choice, Terminal& termin
     }
     // The export is the result itself, without "ok", so that `ballast import` can read it.
     terminal.write_result(terminal.format() == OutputFormat::yaml
-                              ? to_answer(*inventory).yaml()
+                              ? structured_text(*inventory, OutputFormat::yaml)
                               : to_json(*inventory, true) + "\n");
     return kExitDone;
 }

@@ -26,10 +26,10 @@ namespace {
 // A change that was made, as a sentence or as an object.
 void report_change(Terminal& terminal, OutputFormat format, std::string_view topic,
                    std::string_view verb, std::string_view why_not = {}) {
-    const Answer answer = Answer::Members{{"topic", topic}, {verb.data(), why_not.empty()}};
-    terminal.write(format == OutputFormat::json ? answer.json()
-                   : format == OutputFormat::yaml
-                       ? answer.yaml()
+    const Json::Value answer =
+        json_object({{"topic", std::string(topic)}, {verb.data(), why_not.empty()}});
+    terminal.write(is_structured(format)
+                       ? structured_text(answer, format)
                        : fmt::format("topic {} {}\n", topic, why_not.empty() ? verb : why_not));
 }
 
@@ -76,7 +76,7 @@ Json::Value topic_request(const Reader& read) {
     for (const auto& [key, setting] : read.key_values("config")) {
         body["config"][key] = setting;
     }
-    if (read.flag("allow-internal")) {  // Older coordinators do not know this member.
+    if (read.flag("allow-internal")) {
         body["allow_internal"] = true;
     }
     return body;

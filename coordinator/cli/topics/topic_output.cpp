@@ -76,11 +76,10 @@ std::string topic_group_table(const Json::Value& groups, const Terminal& termina
 
 std::string render_topics(const Json::Value& list, OutputFormat format, const Terminal& terminal) {
     if (format != OutputFormat::table) {
-        Answer::Members answer;
-        answer.emplace_back(
-            "topics", pick_from_each(list["topics"],
-                                     {"name", "partitions", "replication_factor", "internal"}));
-        return structured_text(std::move(answer), format);
+        Json::Value answer(Json::objectValue);
+        answer["topics"] = pick_from_each(list["topics"],
+                                          {"name", "partitions", "replication_factor", "internal"});
+        return structured_text(answer, format);
     }
     Table table({{.title = "NAME"},
                  {.title = "PARTITIONS", .right = true},
@@ -98,23 +97,19 @@ std::string render_topics(const Json::Value& list, OutputFormat format, const Te
 std::string render_topic(const Json::Value& topic, OutputFormat format, const Terminal& terminal) {
     if (format != OutputFormat::table && format != OutputFormat::wide) {
         auto answer = pick_members(topic, {"name", "internal", "replication_factor"});
-        answer.emplace_back(
-            "partitions",
+        answer["partitions"] =
             pick_from_each(topic["partitions"], {"id", "leader", "replicas", "isr", "min_isr",
-                                                 "log_start_offset", "log_end_offset", "bytes"}));
+                                                 "log_start_offset", "log_end_offset", "bytes"});
         if (topic["is_tiered"].asBool()) {
-            answer.emplace_back("remote_bytes", to_answer(topic["remote_bytes"]));
+            answer["remote_bytes"] = topic["remote_bytes"];
         }
-        answer.emplace_back("config", topic["config_error"].asString().empty()
-                                          ? to_answer(topic["config"])
-                                          : Answer(nullptr));
-        answer.emplace_back("settings",
-                            pick_from_each(topic["settings"], {"name", "value", "source"}));
-        answer.emplace_back("groups",
-                            topic["groups"].isNull()
-                                ? Answer(nullptr)
-                                : pick_from_each(topic["groups"], {"name", "state", "topic_lag"}));
-        return structured_text(std::move(answer), format);
+        answer["config"] =
+            topic["config_error"].asString().empty() ? topic["config"] : Json::Value();
+        answer["settings"] = pick_from_each(topic["settings"], {"name", "value", "source"});
+        answer["groups"] = topic["groups"].isNull()
+                               ? Json::Value()
+                               : pick_from_each(topic["groups"], {"name", "state", "topic_lag"});
+        return structured_text(answer, format);
     }
     std::string out = fmt::format("{}: {}, replication factor {}{}\n",
                                   terminal.paint(Colour::bold, printable(topic["name"].asString())),
@@ -154,8 +149,8 @@ std::string render_change(const Json::Value& change, OutputFormat format) {
         auto answer = change.isMember("group")
                           ? pick_members(change, {"group", "altered"})
                           : pick_members(change, {"topic", "altered", "partitions"});
-        answer.emplace_back("config", pick_from_each(change["config"], {"name", "from", "to"}));
-        return structured_text(std::move(answer), format);
+        answer["config"] = pick_from_each(change["config"], {"name", "from", "to"});
+        return structured_text(answer, format);
     }
     std::string out;
     for (const auto& line : change["summary"]) {
@@ -167,7 +162,7 @@ std::string render_change(const Json::Value& change, OutputFormat format) {
 std::string render_troubled_topics(const Json::Value& topics, OutputFormat format,
                                    const Terminal& terminal) {
     if (format != OutputFormat::table) {
-        return structured_text(to_answer(topics), format);
+        return structured_text(topics, format);
     }
     Table table({{.title = "NAME"},
                  {.title = "PARTITIONS", .right = true},

@@ -81,13 +81,6 @@ int run_topic_truncate(const Reader& read, const ClusterChoice& choice, Terminal
         terminal.write(is_empty ? fmt::format("topic {} has no records to delete\n", name)
                                 : truncation_preview(*plan));
     }
-    if (read.text("before") && !plan->isMember("unchecked_records")) {
-        (*plan)["unchecked_records"] = (*plan)["records"];
-        (*plan)["warnings"].append(
-            "this older coordinator takes records without a timestamp for old ones, and deletes "
-            "them too; "
-            "upgrade it first if a producer writes such records");
-    }
     print_each_warning(terminal, (*plan)["warnings"]);
     if (!is_empty && !read.flag("dry-run")) {
         if (const auto done = apply_truncation(read, choice, *plan, terminal); !done) {

@@ -161,6 +161,7 @@ Result<void> ClusterStart::decide() {
     if (!is_new_) {
         facts.record = record_;
         facts.document = present_;
+        facts.declared = read_declarations(place_.folder).value_or(document::Declarations{});
         agents_ = agents_of(place_.folder).value_or(nullptr);
         // Agents have seen what an `up` that was killed did not.
         record_.born = record_.born || is_birth_over(place_.folder, present);

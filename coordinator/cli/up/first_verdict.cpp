@@ -53,6 +53,20 @@ std::string await_verdict(const Coordinator& coordinator, const Clock& clock, St
     }
 }
 
+Result<void> check_no_declaration_left(const Json::Value& health) {
+    for (const auto& finding : health["findings"]) {
+        const auto code = finding["code"].asString();
+        // Outdated declarations are only information if Kafka matches them.
+        if (code == "DECLARATION_REFUSED" ||
+            (code == "DECLARATIONS_OUTDATED" && finding["severity"] != "info")) {
+            return fail(ErrorKind::refused,
+                        finding["message"].asString() + "; " + finding["next_step"].asString(),
+                        code);
+        }
+    }
+    return {};
+}
+
 // It only watches: sending the declarations would count as applying them after a restore.
 Result<void> await_declarations(const Coordinator& coordinator, const Clock& clock,
                                 SteadyTime deadline, const std::function<bool()>& broken_off) {
@@ -75,9 +89,7 @@ Result<void> await_declarations(const Coordinator& coordinator, const Clock& clo
             return fail(ErrorKind::timed_out, pending.value_or(""), "DECLARATIONS_PENDING");
         }
         if (verdict == DeclarationWait::over) {
-            const auto refused = finding_message(*health, "DECLARATION_REFUSED");
-            return refused ? fail(ErrorKind::refused, *refused, "DECLARATION_REFUSED")
-                           : Result<void>();
+            return check_no_declaration_left(*health);
         }
         ::poll(nullptr, 0, kDeclarationPause);
     }

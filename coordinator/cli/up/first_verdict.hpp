@@ -2,6 +2,8 @@
 // that nothing is known.
 #pragma once
 
+#include <json/value.h>
+
 #include <functional>
 #include <string>
 #include <string_view>
@@ -19,6 +21,9 @@ bool is_settled(std::string_view verdict, SteadyTime::duration stood);
 // Asks until the verdict is settled, the deadline, or a Ctrl-C; gives the last one. Blocks.
 std::string await_verdict(const Coordinator& coordinator, const Clock& clock, SteadyTime deadline,
                           const std::function<bool()>& broken_off);
+
+// Errors: refused, if this answer of /v1/health has declarations that waiting does not apply.
+Result<void> check_no_declaration_left(const Json::Value& health);
 
 // Waits until the coordinator has applied the stored declarations. Blocks. Errors: refused (some of
 // them are), timed_out (also after Ctrl-C, or if they make no progress).

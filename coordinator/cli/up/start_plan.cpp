@@ -48,10 +48,25 @@ void plan_missing_ca(const ClusterFacts& facts, StartPlan& plan) {
             "CA: restore it with `ballast restore FILE --only pki`, or run `ballast down` and then "
             "`ballast up` to create a new CA");
     } else if (facts.record && facts.record->born) {
-        plan.notes.emplace_back(
-            "pki/ca.crt is missing, so a new CA is created; clients that use TLS need its "
-            "certificate, and users with certificates need `ballast user rotate`");
+        plan.irreversible =
+            "pki/ca.crt is missing, so a new CA is created. Clients that use TLS then need its "
+            "certificate, and users with certificates need `ballast user rotate`. To keep the old "
+            "CA, run `ballast restore FILE --only pki` first.";
     }
+}
+
+// `up` stores a file only when it starts a node.
+void refuse_ignored_declarations(const ClusterFacts& facts, const document::Declarations& wanted,
+                                 StartPlan& plan) {
+    const auto changes = document::declaration_changes(facts.declared, wanted);
+    if (!wanted.is_given || changes.empty() ||
+        std::ranges::count(plan.nodes, NodeAction::start, &NodePlan::action) > 0) {
+        return;
+    }
+    plan.blockers.push_back(fmt::format(
+        "the cluster is running with different declarations, such as {}: use `ballast apply` to "
+        "change them, or omit --file",
+        changes.front().key));
 }
 
 NodePlan plan_node(const std::string& name, const NodeFacts* facts) {
@@ -91,6 +106,7 @@ StartPlan plan_start(const ClusterFacts& facts, const document::Document& wanted
         const auto found = std::ranges::find(facts.nodes, name, &NodeFacts::name);
         plan.nodes.push_back(plan_node(name, found == facts.nodes.end() ? nullptr : &*found));
     }
+    refuse_ignored_declarations(facts, wanted.declared, plan);
     return plan;
 }
 

@@ -27,6 +27,7 @@ struct ClusterFacts {
     std::vector<NodeFacts> nodes;                // wanted ones and those that exist
     OfflineUpgrade upgrade = {};
     bool has_ca = true;
+    document::Declarations declared = {};  // The coordinator applies these.
 };
 
 enum class NodeAction : std::uint8_t {
@@ -46,7 +47,8 @@ struct StartPlan {
     std::vector<std::string> blockers;     // any: nothing is done
     std::vector<std::string> differences;  // accepted changes of the document
     std::vector<NodePlan> nodes;           // the wanted ones, in the order given
-    std::vector<std::string> notes = {};   // about another Kafka version, or a new CA
+    std::vector<std::string> notes = {};   // about another Kafka version
+    std::string irreversible = {};         // This effect needs a confirmation.
 };
 
 // `wanted_nodes`: the names that the wanted document asks for, in the order to start them.

@@ -12,6 +12,7 @@
 #include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/cli/client/bootstrap.hpp"
+#include "coordinator/cli/config/confirm_change.hpp"
 #include "coordinator/cli/frame/interrupts.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/progress.hpp"
@@ -144,7 +145,8 @@ int Up::decide() {
         terminal_.write("  " + suggest_for(start_.name(), line) + "\n");
     }
     const bool asks = change->may_lose() || change->is_less_secure() ||
-                      !coordinator::irreversible_step(*change).empty();
+                      !coordinator::irreversible_step(*change).empty() ||
+                      !start_.plan().irreversible.empty();
     return asks ? confirm(*change) : kExitDone;
 }
 
@@ -154,7 +156,10 @@ int Up::confirm(const coordinator::DocumentChange& change) {
         return leave_early();
     }
     interrupts_.reset();
-    const auto confirmed = confirm_offline_change(change, options_.confirmed, terminal_);
+    auto confirmed = confirm_offline_change(change, options_.confirmed, terminal_);
+    if (const auto& effect = start_.plan().irreversible; confirmed && !effect.empty()) {
+        confirmed = confirm_irreversible(effect, options_.confirmed.yes, terminal_);
+    }
     interrupts_.emplace(true);
     begin_ = clock_.steady();  // the time at the prompt does not count toward --timeout
     return confirmed ? kExitDone : fail_with(confirmed.error());

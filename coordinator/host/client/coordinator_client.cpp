@@ -15,6 +15,7 @@
 #include "common/base/text.hpp"
 #include "common/cluster/limits.hpp"
 #include "common/cluster/ports.hpp"
+#include "common/cluster/version_floor.hpp"
 #include "common/http/envelope.hpp"
 #include "common/http/server.hpp"
 #include "common/net/address.hpp"
@@ -28,6 +29,8 @@
 
 namespace ballast {
 namespace {
+
+constexpr const char* kHealthPath = "/v1/health";
 
 // Of the first line of ROLE:TOKEN.
 Result<std::string> read_token(const std::filesystem::path& file) {
@@ -54,6 +57,12 @@ void prefer_named_token(const ClusterFolder& folder, Coordinator& coordinator) {
 
 Error explain_response(const http::Response& response, const Coordinator& coordinator) {
     auto error = http::to_error(response, "\n  ");
+    if (error.code == http::kUnknownRoute) {
+        return {ErrorKind::refused,
+                "the coordinator is older than this CLI and cannot do this; install the new "
+                "package on its host, and run `ballast update` there",
+                "COORDINATOR_OUTDATED"};
+    }
     if (error.code == http::kBusy) {
         return in_context(std::move(error),
                           fmt::format("the coordinator of {} is busy", coordinator.cluster));
@@ -93,7 +102,7 @@ Result<Coordinator> find_moved(const Coordinator& asked) {
 bool says_replaced(const http::Response& response, const std::string& target) {
     return response.status >= 400
                ? http::to_error(response).code == kCoordinatorReplaced
-               : target == "/v1/health" &&
+               : target == kHealthPath &&
                      response.body.contains(fmt::format("\"{}\"", kCoordinatorReplaced));
 }
 
@@ -124,7 +133,19 @@ Error explain(Error error, const Coordinator& coordinator) {
     return error;
 }
 
+// If this fails for another reason, the request that follows reports that.
+Result<void> check_coordinator_version(const Coordinator& coordinator) {
+    constexpr std::chrono::seconds kAnswers{3};
+    const auto health = ask_coordinator(coordinator, {.target = kHealthPath}, kAnswers);
+    return check_version_floor("the coordinator", health ? coordinator_version(*health) : "",
+                               coordinator.deployment);
+}
+
 }  // namespace
+
+std::string coordinator_version(const Json::Value& health) {
+    return health.get("coordinator_version", "0.1.0").asString();  // Only that one omits it.
+}
 
 std::string how_to_start(const Coordinator& coordinator) {
     const auto& name = coordinator.cluster;
@@ -238,6 +259,9 @@ Result<Json::Value> ask_coordinator(const Coordinator& coordinator, http::Client
         }
         return std::unexpected(explain(checked.error(), coordinator));
     }
+    if (request.method != "GET" && !request.only_reads) {
+        TRY_VOID(check_coordinator_version(coordinator));
+    }
     request.headers.emplace_back("Authorization", "Bearer " + coordinator.token);
     auto response =
         run_here(http::request(coordinator.endpoint, coordinator.context, request, limit));
@@ -251,6 +275,9 @@ Result<Json::Value> ask_coordinator(const Coordinator& coordinator, http::Client
     if (!response) {
         return std::unexpected(explain(std::move(response).error(), coordinator));
     }
+    if (response->status == 404 && request.target != kHealthPath) {
+        TRY_VOID(check_coordinator_version(coordinator));  // It may be too old to have the route.
+    }
     if (response->status >= 400) {
         return std::unexpected(explain_response(*response, coordinator));
     }
@@ -263,14 +290,6 @@ Result<void> check_coordinator_responds(const Result<Coordinator>& found) {
     }
     TRY_VOID(ask_coordinator(*found, {.target = "/healthz"}));
     return {};
-}
-
-Error outdated_coordinator() {
-    return {
-        ErrorKind::refused,
-        "the coordinator is older than this CLI and cannot do this; install the new package on its "
-        "host, and run `ballast update` there",
-        kCoordinatorOutdated};
 }
 
 Result<std::string> read_offered_token(const std::string& file) {

@@ -22,10 +22,9 @@ constexpr std::chrono::seconds kCoordinatorAnswer{10};
 constexpr const char* kStrangerListens = "STRANGER_LISTENS";
 // Nobody listens, since `ballast down` stopped the cluster.
 constexpr const char* kClusterStopped = "CLUSTER_STOPPED";
-// The coordinator does not have the route that this CLI needs.
-constexpr const char* kCoordinatorOutdated = "COORDINATOR_OUTDATED";
 
-Error outdated_coordinator();
+// Reads it from the answer to GET /v1/health.
+std::string coordinator_version(const Json::Value& health);
 
 // Nobody took the request, so it had no effect. The coordinator may be there, and only busy.
 bool was_not_asked(const Error& error);
@@ -66,7 +65,7 @@ Result<void> check_is_there(const Coordinator& coordinator);
 
 // The JSON that it answers with. Blocks. Nothing is sent to another user's program. Errors:
 // unreachable and timed_out (they say what to do), invalid, and what the coordinator says, with its
-// code.
+// code; refused if it lacks the route (COORDINATOR_OUTDATED), or is too old (kVersionTooOld).
 Result<Json::Value> ask_coordinator(const Coordinator& coordinator, http::ClientRequest request,
                                     std::chrono::milliseconds limit = kCoordinatorAnswer);
 

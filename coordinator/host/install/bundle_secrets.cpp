@@ -29,11 +29,8 @@ Result<void> fetch_current_ca(const ClusterFolder& folder) {
 }
 
 Result<StateFiles> fetch_owned_files(const Coordinator& coordinator) {
-    const auto answer = ask_coordinator(coordinator, {.target = "/v1/secrets"});
-    if (!answer && answer.error().kind == ErrorKind::not_found) {
-        return StateFiles{};
-    }
-    return answer ? decode_owned_files(*answer) : std::unexpected(answer.error());
+    TRY(const auto answer, ask_coordinator(coordinator, {.target = "/v1/secrets"}));
+    return decode_owned_files(answer);
 }
 
 Result<void> follow_ca_rotation(const ClusterFolder& folder) {

@@ -8,7 +8,7 @@
 
 namespace ballast {
 
-// A coordinator of an earlier release has none. Errors: as ask_coordinator().
+// Errors: as ask_coordinator().
 Result<StateFiles> fetch_owned_files(const Coordinator& coordinator);
 
 // Copies the coordinator's CA, its key and the inter-broker password into the directory.

@@ -14,6 +14,7 @@
 #include "coordinator/platform/hosts/stored_state.hpp"
 #include "coordinator/platform/local/processes.hpp"
 #include "coordinator/state/declarations_file.hpp"
+#include "coordinator/state/directory_migration.hpp"
 #include "coordinator/state/file_lock.hpp"
 #include "coordinator/state/owned_files.hpp"
 
@@ -150,7 +151,8 @@ Result<void> carry_out(const RestoreOutcome& outcome, const ClusterFolder& folde
         TRY_VOID(rename_durably(file, outcome.replaced / path, calls));
         ::rmdir(file.parent_path().c_str());  // an empty directory would still count as a user
     }
-    return write_restored_files(plan, folder, calls);
+    TRY_VOID(write_restored_files(plan, folder, calls));
+    return migrate_cluster_directory(folder, calls);
 }
 
 }  // namespace

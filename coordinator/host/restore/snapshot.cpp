@@ -48,10 +48,10 @@ Result<void> add_current_state(const ClusterFolder& folder, const CoordinatorGet
     TRY(const auto current, journaled_configuration(backup.journal));
     TRY(const auto prepared, read_cluster_document(folder));
     const auto hosts = get("/v1/hosts");
-    if (!hosts && hosts.error().kind != ErrorKind::not_found) {
+    if (!hosts) {
         return std::unexpected(in_context(hosts.error(), "cannot save the members"));
     }
-    const auto listed = hosts.value_or(Json::Value());
+    const auto& listed = *hosts;
     const auto has_same_nodes = [&](Role role) {
         return ids_of(current, role) == ids_of(prepared, role);
     };
@@ -92,14 +92,11 @@ Result<void> add_remote_inventories(const CoordinatorGet& get, Snapshot& snapsho
     return {};
 }
 
-// With several hosts, the coordinator has the current CA, the named tokens and the users. An older
-// coordinator has neither them nor the route.
+// With several hosts, the coordinator has the current CA, the named tokens and the users.
 Result<void> add_remote_secrets(const CoordinatorGet& get, Backup& backup) {
     const auto answer = get("/v1/secrets");
     if (!answer) {
-        return answer.error().kind == ErrorKind::not_found
-                   ? Result<void>()
-                   : std::unexpected(in_context(answer.error(), "cannot save the keys and users"));
+        return std::unexpected(in_context(answer.error(), "cannot save the keys and users"));
     }
     TRY(auto files, decode_owned_files(*answer));
     TRY(backup.journal, with_owned_files(backup.journal, files));

@@ -31,7 +31,7 @@ struct PinnedCoordinator {
     tls::Context context;
     std::string cluster;
     std::string trusted;
-    std::string seen_address;  // of this host; an older coordinator does not say
+    std::string seen_address;  // of this host
     std::chrono::milliseconds clock_ahead{0};
 };
 
@@ -225,7 +225,7 @@ Result<JoinOutcome> join_cluster(const JoinOptions& options) {
     if (!address.empty()) {
         body["address"] = address;
     }
-    if (!options.skips_checks && !pinned.seen_address.empty()) {
+    if (!options.skips_checks) {
         body["check_address"] = true;
     }
     body["rack"] = options.rack;

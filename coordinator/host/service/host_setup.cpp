@@ -22,29 +22,16 @@ namespace ballast {
 
 Result<http::Endpoint> parse_coordinator_url(const std::string& url) {
     constexpr std::string_view kScheme = "https://";
-    const auto wrong = fail(ErrorKind::invalid,
-                            "the coordinator's URL must have the form https://ADDRESS:PORT; copy "
-                            "the command that `ballast join-token create` prints");
-    if (!url.starts_with(kScheme)) {
-        return wrong;
+    const auto bare = url.substr(0, url.size() - (url.ends_with('/') ? 1 : 0));
+    const auto found = bare.starts_with(kScheme) ? parse_host_and_port(bare.substr(kScheme.size()),
+                                                                       ports::kCoordinatorTls)
+                                                 : std::nullopt;
+    if (!found) {
+        return fail(ErrorKind::invalid,
+                    "the coordinator's URL must have the form https://ADDRESS:PORT; copy "
+                    "the command that `ballast join-token create` prints");
     }
-    auto address = url.substr(kScheme.size());
-    if (address.ends_with('/')) {
-        address.pop_back();
-    }
-    std::int64_t port = ports::kCoordinatorTls;
-    if (const auto colon = address.rfind(':');
-        colon != std::string::npos && !address.ends_with(']')) {
-        port = parse_integer(address.substr(colon + 1)).value_or(0);
-        address.resize(colon);
-    }
-    if (address.starts_with('[') && address.ends_with(']')) {
-        address = address.substr(1, address.size() - 2);
-    }
-    if (port < 1 || port > UINT16_MAX || !check_address(address)) {
-        return wrong;
-    }
-    return http::Endpoint{.address = address, .port = static_cast<std::uint16_t>(port)};
+    return http::Endpoint{.address = found->address, .port = found->port};
 }
 
 Result<Json::Value> ask_over_tls(const http::Endpoint& endpoint, tls::Context context,

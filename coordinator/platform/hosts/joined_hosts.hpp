@@ -45,13 +45,11 @@ Json::Value to_json_value(const RequestsByNode& requests);
 // Reads an array that the function above wrote. Errors: invalid.
 Result<RequestsByNode> requests_in(const JsonView& object, const char* key);
 
-// A host service before 0.3.0 reports none of this.
 struct HostPrograms {
     std::string running = {};    // the version of the host service
     std::string installed = {};  // the version of the programs on the disk
     std::string agent = {};      // the path of the installed agent
     std::string agent_sha256 = {};
-    // A host service before 0.4.0 reports neither of these.
     bool is_service_outdated = false;     // Its program differs from the installed one.
     std::string coordinator_sha256 = {};  // of the installed coordinator
 };

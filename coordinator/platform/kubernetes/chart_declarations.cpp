@@ -2,9 +2,11 @@
 
 #include <algorithm>
 
+#include "common/base/text.hpp"
 #include "common/document/protocol_version.hpp"
 #include "common/net/run_here.hpp"
-#include "coordinator/plan/change_gate.hpp"
+#include "coordinator/plan/document_change.hpp"
+#include "coordinator/platform/kubernetes/chart_consent.hpp"
 #include "coordinator/platform/kubernetes/config_map_inventories.hpp"
 #include "coordinator/platform/kubernetes/pod_keeper.hpp"
 #include "coordinator/state/declarations_file.hpp"
@@ -21,14 +23,18 @@ constexpr const char* kRecordUid = "inventories-uid";
 }  // namespace
 
 bool is_chart_accepted(std::span<const Notice> notices, const document::Document& present,
-                       const document::Document& wanted, const ClusterView& view) {
+                       const document::Document& wanted, const ClusterView& view,
+                       const ChartOrigin& origin, const OperationBook& book) {
     return std::ranges::all_of(notices, [&](const Notice& notice) {
         if (notice.outlook != Notice::Outlook::scheduled) {
             return notice.outlook == Notice::Outlook::none;
         }
-        const auto change =
-            compare_documents(present, document::with_protocol_kept(present, wanted), view);
-        return change.refused.empty() && check_confirmed(change, {}).has_value();
+        const auto next = document::with_protocol_kept(present, wanted);
+        const auto change = compare_documents(present, next, view);
+        const ChartConsent consent(origin, book, OperationKind::apply,
+                                   join(document::differences(present, next), "; "),
+                                   foreseen_risks(change));
+        return change.refused.empty() && !consent.missing();
     });
 }
 

@@ -10,9 +10,10 @@
 namespace ballast::coordinator {
 
 // Whether the gate has accepted the chart's configuration, or would accept it in the maintenance
-// window. `notices` are those about the chart's changes. Pure.
+// window with the codes of `origin`. `notices` are those about the chart's changes. Pure.
 bool is_chart_accepted(std::span<const Notice> notices, const document::Document& present,
-                       const document::Document& wanted, const ClusterView& view);
+                       const document::Document& wanted, const ClusterView& view,
+                       const ChartOrigin& origin, const OperationBook& book);
 
 class ChartDeclarations {
   public:

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "common/agent_api/old_versions.hpp"
 #include "common/base/text.hpp"
+#include "common/cluster/version_floor.hpp"
 #include "common/document/protocol_version.hpp"
 #include "coordinator/operations/client_check.hpp"
 #include "coordinator/plan/evidence.hpp"
@@ -78,7 +78,7 @@ std::optional<Notice> judge_wish(const Result<Operation>& begun, const std::stri
         if (const auto risk = risk_of_refusal(error); risk && !consent.covers(*risk)) {
             // Replicas that are out of sync may catch up.
             return not_applied(differences,
-                               "because " + agent_api::without_api_advice(error.message),
+                               "because " + error.message,
                                consent.advice(*risk),
                                risk == ChartRisk::unavailable ? Notice::Outlook::retried
                                                               : Notice::Outlook::refused);
@@ -92,7 +92,8 @@ std::optional<Notice> judge_wish(const Result<Operation>& begun, const std::stri
         }
         return not_applied(
             differences, "yet, because " + error.message, kTakeBack,
-            error.kind == ErrorKind::invalid || error.code == "VERSION_REFUSES_CONFIG"
+            error.kind == ErrorKind::invalid || error.code == "VERSION_REFUSES_CONFIG" ||
+                    error.code == kVersionTooOld  // A roll must not bring in another Kafka.
                 ? Notice::Outlook::refused
                 : Notice::Outlook::retried);
     }

@@ -50,7 +50,6 @@ class ConfigMapJournal final : public OperationJournal {
             static_cast<std::uint64_t>(parse_integer(data.get(kEpoch, "0").asString()).value_or(0));
         sizes_.clear();
         std::map<std::uint64_t, Operation> operations;
-        std::vector<Operation> exposed;  // an earlier release wrote them with their secrets
         for (const auto& key : data.getMemberNames()) {
             const auto number = key.starts_with(kOperation)
                                     ? parse_integer(std::string_view(key).substr(kOperation.size()))
@@ -60,15 +59,11 @@ class ConfigMapJournal final : public OperationJournal {
             }
             auto text = data[key].asString();
             sizes_[static_cast<std::uint64_t>(*number)].bytes = text.size();
-            const bool is_sealed = is_sealed_text(text);
-            if (is_sealed) {
+            if (is_sealed_text(text)) {
                 TRY(const auto secret, sealing_key());
                 text = unseal_text(text, secret).value_or("");
             }
             auto operation = read_operation(text);
-            if (operation && !is_sealed && has_literal_secret(to_json_value(*operation))) {
-                exposed.push_back(*operation);
-            }
             if (operation) {
                 sizes_[operation->number].must_stay = must_be_kept(*operation);
                 operations.emplace(operation->number, *std::move(operation));
@@ -76,9 +71,6 @@ class ConfigMapJournal final : public OperationJournal {
                 fmt::print(stderr, "ConfigMap {}: skipping {}: {}\n", name_, key,
                            operation.error().message);
             }
-        }
-        for (const auto& operation : exposed) {
-            TRY_VOID(save(operation));
         }
         for (auto& [number, operation] : operations) {
             kept.operations.push_back(std::move(operation));

@@ -192,21 +192,6 @@ net::awaitable<Result<void>> protect_object(KubernetesApi api, KubernetesResourc
     co_return co_await api.patch(resource, name_of(object), std::move(patch));
 }
 
-net::awaitable<Result<void>> protect_state(KubernetesApi api, std::string cluster) {
-    constexpr std::array<std::pair<KubernetesResource, const char*>, 6> kState{
-        {{kSecrets, "-ca"},
-         {kSecrets, "-nodes"},
-         {kSecrets, "-user-credentials"},
-         {kConfigMaps, "-born"},
-         {kConfigMaps, "-operations"},
-         {kConfigMaps, "-inventories"}}};
-    for (const auto& [resource, suffix] : kState) {
-        CO_TRY(auto object, co_await api.find(resource, cluster + suffix));
-        CO_TRY_VOID(co_await protect_object(api, resource, std::move(object)));
-    }
-    co_return Result<void>{};
-}
-
 net::awaitable<Result<std::vector<std::string>>> remove_leftovers(KubernetesApi api,
                                                                   std::string cluster) {
     const auto exists = [](const Json::Value& object) {

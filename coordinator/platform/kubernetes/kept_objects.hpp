@@ -45,10 +45,7 @@ boost::asio::awaitable<Result<std::vector<std::string>>> keep_needed_objects(
 boost::asio::awaitable<Result<std::vector<std::string>>> remove_leftovers(KubernetesApi api,
                                                                           std::string cluster);
 
-// Adds the annotations of state_annotations() to the state that an earlier release created.
-boost::asio::awaitable<Result<void>> protect_state(KubernetesApi api, std::string cluster);
-
-// The same for one object that was read, unless it has them.
+// Adds the annotations of state_annotations() to an object that was read, unless it has them.
 boost::asio::awaitable<Result<void>> protect_object(KubernetesApi api, KubernetesResource resource,
                                                     Json::Value object);
 

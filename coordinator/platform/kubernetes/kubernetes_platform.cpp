@@ -34,6 +34,7 @@
 #include "coordinator/platform/kubernetes/cluster_secrets.hpp"
 #include "coordinator/platform/kubernetes/config_map_inventories.hpp"
 #include "coordinator/platform/kubernetes/config_map_journal.hpp"
+#include "coordinator/platform/kubernetes/config_map_migration.hpp"
 #include "coordinator/platform/kubernetes/former_super_users.hpp"
 #include "coordinator/platform/kubernetes/kept_objects.hpp"
 #include "coordinator/platform/kubernetes/own_pod.hpp"
@@ -99,14 +100,12 @@ class KubernetesPlatform final : public Platform {
         const SystemClock clock;
         auto renewed = clock.steady();
         int silent = 0;
-        if (!in_.pod.empty()) {
-            net::co_spawn(
-                pause.get_executor(), watch_own_pod(*api_, in_.pod),
-                [this, end = coordinator.start_anew](const std::exception_ptr&, const Error& why) {
-                    is_replaced_ = is_replaced_ || why.kind != ErrorKind::not_found;
-                    end(why.message);
-                });
-        }
+        net::co_spawn(
+            pause.get_executor(), watch_own_pod(*api_, in_.pod),
+            [this, end = coordinator.start_anew](const std::exception_ptr&, const Error& why) {
+                is_replaced_ = is_replaced_ || why.kind != ErrorKind::not_found;
+                end(why.message);
+            });
         while (!is_replaced_) {
             files_.document = present_document();
             std::vector<Notice> notices;
@@ -138,7 +137,7 @@ class KubernetesPlatform final : public Platform {
             std::ranges::copy(keeper_->notices(), std::back_inserter(notices));
             std::ranges::copy(pods_->notices(), std::back_inserter(notices));
             tell_new(notices, coordinator);
-            if (next && release_) {
+            if (next) {
                 co_await release_->report({.view = coordinator.view(),
                                            .active = coordinator.active(),
                                            .is_born = keeper_->born() != nullptr,
@@ -243,7 +242,7 @@ class KubernetesPlatform final : public Platform {
     std::optional<ChartReader> chart_;
     std::optional<ChartDeclarations> declarations_;
     std::optional<PodWatch> pods_;
-    std::optional<ReleaseKeeper> release_;  // empty without a checksum
+    std::optional<ReleaseKeeper> release_;
     ChartWish wish_;
     ChartReplicas replicas_;
     // Of the document by which the cluster runs: an operation ends on the disk's thread.
@@ -261,17 +260,14 @@ class KubernetesPlatform final : public Platform {
 
     Result<void> prepare_once() {
         TRY(api_, KubernetesApi::open(in_.api));
-        TRY_VOID(in_.pod.empty() ? Result<void>() : run_here(check_own_pod(*api_, in_.pod)));
+        TRY_VOID(run_here(check_own_pod(*api_, in_.pod)));
         keeper_.emplace(*api_, in_.cluster);
         racks_.emplace(*api_, in_.rack_label);
         chart_.emplace(*api_, in_.cluster, folder());
         declarations_.emplace(*api_, in_.cluster, folder());
         pods_.emplace(*api_, folder());
-        if (!in_.checksum.empty()) {
-            TRY_VOID(make_folders(folder().root, kPrivateFolder));
-            release_.emplace(*api_, ReleaseIdentity{in_.cluster, in_.checksum}, folder());
-            TRY_VOID(run_here(protect_state(*api_, in_.cluster)));
-        }
+        TRY_VOID(make_folders(folder().root, kPrivateFolder));
+        release_.emplace(*api_, ReleaseIdentity{in_.cluster, in_.checksum}, folder());
         nodes_ = make_pod_nodes(*api_, in_.cluster, [this](const document::Document& stored) {
             return use_document(stored);
         });
@@ -280,9 +276,7 @@ class KubernetesPlatform final : public Platform {
         const bool has_document = born != nullptr && !born->document.name.empty();
         auto wanted = read_cluster_files(in_.files, in_.cluster, has_document ? born : nullptr);
         if (!wanted && !has_document) {
-            if (release_) {
-                release_->report_unusable_chart(wanted.error());
-            }
+            release_->report_unusable_chart(wanted.error());
             return std::unexpected(std::move(wanted).error());
         }
         files_ = has_document ? *born : *wanted;
@@ -292,10 +286,7 @@ class KubernetesPlatform final : public Platform {
         document_ = files_.document;
         planned_listeners_ = wanted ? wanted->document.kafka.listeners : planned_listeners_;
         TRY_VOID(keep_files(files_));
-        // An earlier release wrote them into the mark as they are.
-        if (has_document && !document::literal_secrets(document_).empty()) {
-            TRY_VOID(run_here(keeper_->change_mark(to_data(document_))));
-        }
+        TRY_VOID(migrate_config_maps(*api_, in_.cluster));  // It needs the Secrets.
         return write_chart_declarations(folder(), wanted);
     }
 
@@ -357,8 +348,7 @@ class KubernetesPlatform final : public Platform {
         const auto looked = co_await pods_->look(
             {.present = files_,
              .chart_version = chart_->kafka_version(),
-             .is_chart_refused = !wanted || std::ranges::any_of(notices_, is_refusal),
-             .has_budgets = release_.has_value()},
+             .is_chart_refused = !wanted || std::ranges::any_of(notices_, is_refusal)},
             *keeper_, coordinator);
         differs_ = true;
         if (!has_chart || keeper_->has_other_nodes(files_)) {
@@ -379,7 +369,7 @@ class KubernetesPlatform final : public Platform {
                 notices.push_back(literal_secret_notice(keys, in_.cluster));
             }
         }
-        if (release_ && keeper_->born() != nullptr) {
+        if (keeper_->born() != nullptr) {
             files_.document = present_document();
             CO_TRY_VOID(co_await release_->keep_objects(files_, *chart_, pods_->pods(),
                                                         declarations_->has_followed(*chart_, true),
@@ -398,7 +388,7 @@ class KubernetesPlatform final : public Platform {
         const bool is_accepted =
             !changes_quorum_ &&
             is_chart_accepted(notices, present_document(), as_wished(chart_->files()->document),
-                              coordinator.view());
+                              coordinator.view(), chart_->origin(), coordinator.book());
         co_return co_await run_blocking(coordinator.disk, [&] {
             return declarations_->follow(*chart_, is_born, is_accepted, coordinator);
         });

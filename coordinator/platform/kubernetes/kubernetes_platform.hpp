@@ -22,10 +22,8 @@ struct PodInputs {
     std::string rack_label = {};
     // In which the chart's changes begin; none: at once.
     std::optional<TimeWindow> window = {};
-    // Of the chart's values. It is empty with the chart of an earlier release, whose Role lacks the
-    // rights for budgets, Services, user Secrets and the status.
-    std::string checksum = {};
-    std::string pod = {};  // Its own pod. It is empty with the chart of an earlier release.
+    std::string checksum;  // of the chart's values
+    std::string pod;       // its own
 };
 
 std::unique_ptr<Platform> make_kubernetes_platform(PodInputs inputs);

@@ -65,7 +65,7 @@ class NewObjects {
         anchor_ = find_anchor(services);
         const auto stored = co_await api_.find(kConfigMaps, name);
         if (anchor_.isNull() || (!stored && stored.error().kind == ErrorKind::refused)) {
-            co_return restored_;  // The release is being removed, or has an earlier chart's Role.
+            co_return restored_;  // The release is being removed, and its Role with it.
         }
         CO_TRY(const auto store, stored);
         copies_ = store["data"];

@@ -48,8 +48,7 @@ net::awaitable<Result<void>> PodWatch::look(Inputs inputs, PodKeeper& keeper,
                                             const Platform::Coordinator& coordinator) {
     const auto& [present, cluster] = inputs.present;
     const SystemClock clock;
-    const auto budgets =
-        inputs.has_budgets ? co_await set_budgets(cluster, coordinator) : Result<void>();
+    const auto budgets = co_await set_budgets(cluster, coordinator);
     objects_.sets = keeper.sets();
     if (cluster.nodes.size() <= kFewPods || clock.steady() - pods_seen_ >= kSlowPeriod) {
         CO_TRY_VOID(co_await read_pods(cluster, coordinator));
@@ -88,7 +87,7 @@ net::awaitable<Result<void>> PodWatch::look(Inputs inputs, PodKeeper& keeper,
     if (!is_migrating(present) && !is_splitting(present)) {
         co_await restore_vote(coordinator);
     }
-    if (!inputs.has_budgets || !budgets) {
+    if (!budgets) {
         co_return budgets;
     }
     co_return co_await wake_new_sets(cluster);

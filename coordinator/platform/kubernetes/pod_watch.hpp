@@ -24,7 +24,6 @@ class PodWatch {
         ClusterFiles present;
         std::string chart_version;  // of Kafka; empty: it is not known
         bool is_chart_refused = false;
-        bool has_budgets = true;  // false with the chart of an earlier release
     };
     // Each call is awaited before the next. Errors: as KubernetesApi::ask().
     boost::asio::awaitable<Result<void>> look(Inputs inputs, PodKeeper& keeper,

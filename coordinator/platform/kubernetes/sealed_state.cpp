@@ -62,7 +62,7 @@ net::awaitable<Result<Json::Value>> unseal_mark(KubernetesApi api, std::string c
     if (const auto sealed = data.get(kSealedDocument, "").asString(); !sealed.empty()) {
         CO_TRY(const auto key, co_await fetch_sealing_key(api, cluster));
         const auto text = unseal_text(sealed, key);
-        // After a rollback, an earlier release may have written only the readable key.
+        // The readable key counts if somebody has changed only that one.
         if (text && masked_document(*text) == data[file_name::kDocument].asString()) {
             data[file_name::kDocument] = *text;
         }

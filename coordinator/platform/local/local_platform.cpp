@@ -15,6 +15,7 @@
 #include "coordinator/operations/moved_journal.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 #include "coordinator/state/declarations_file.hpp"
+#include "coordinator/state/directory_migration.hpp"
 #include "coordinator/state/owned_files.hpp"
 #include "coordinator/state/revisions.hpp"
 #include "coordinator/store/kept_inventories.hpp"
@@ -39,9 +40,16 @@ class LocalPlatform final : public Platform {
         return {};
     }
 
+    // The migration comes last, because a moved journal can bring a record of an earlier release.
+    Result<Journal> open_journal() override {
+        TRY(auto journal, open_or_replace_journal());
+        TRY_VOID(migrate_cluster_directory(cluster()));
+        return journal;
+    }
+
     // A damaged journal is put aside: what is under way is seen at the agents, and their epochs
     // are, too.
-    Result<Journal> open_journal() override {
+    Result<Journal> open_or_replace_journal() {
         const auto file = folder_ / "operations.db";
         auto journal = open_sound(file);
         if (journal) {

@@ -15,6 +15,8 @@
 
 #include "common/base/files.hpp"
 #include "common/base/text.hpp"
+#include "common/net/address.hpp"
+#include "common/net/listener.hpp"
 
 namespace ballast {
 namespace {
@@ -99,27 +101,6 @@ std::vector<DiskFact> measure_disks(const std::vector<PlannedNode>& nodes) {
     return result;
 }
 
-// The inode of the listener on this address and port, from /proc/net/tcp{,6}; empty: not seen.
-std::string listener_inode(const std::string& address, std::uint16_t port) {
-    in_addr binary{};
-    ::inet_pton(AF_INET, address.c_str(), &binary);
-    const std::string exact = fmt::format("{:08X}:{:04X}", binary.s_addr, port);
-    const std::string any = fmt::format("00000000:{:04X}", port);
-    for (const auto* file : {"/proc/net/tcp", "/proc/net/tcp6"}) {
-        const auto text = read_file(file, 64U << 20U).value_or("");
-        for (const auto line : split(text, '\n')) {
-            std::vector<std::string_view> fields = split(line, ' ');
-            std::erase(fields, std::string_view());
-            constexpr std::string_view kListen = "0A";
-            if (fields.size() > 9 && fields[3] == kListen &&
-                (fields[1].ends_with(exact) || fields[1].ends_with(any))) {
-                return std::string(fields[9]);
-            }
-        }
-    }
-    return {};
-}
-
 }  // namespace
 
 std::optional<std::int64_t> available_memory(const std::filesystem::path& root) {
@@ -163,27 +144,13 @@ std::string bind_error(const std::string& address, std::uint16_t port) {
 }
 
 std::string port_holder(const std::string& address, std::uint16_t port) {
-    const auto inode = listener_inode(address, port);
-    if (inode.empty()) {
+    const auto listener = listener_at(listen_address(address), port).value_or(std::nullopt);
+    const auto pid = listener ? process_with_socket(listener->inode) : std::nullopt;
+    if (!pid) {
         return {};
     }
-    const std::string socket = "socket:[" + inode + "]";
-    std::error_code error;
-    for (const auto& process : std::filesystem::directory_iterator("/proc", error)) {
-        if (!parse_integer(process.path().filename().string())) {
-            continue;
-        }
-        std::error_code hidden;
-        for (const auto& file :
-             std::filesystem::directory_iterator(process.path() / "fd", hidden)) {
-            if (std::filesystem::read_symlink(file.path(), hidden) == socket) {
-                const auto name = read_file(process.path() / "comm", 64).value_or("");
-                return fmt::format("{} (process {})", trim(name),
-                                   process.path().filename().string());
-            }
-        }
-    }
-    return {};
+    const auto name = read_file(fmt::format("/proc/{}/comm", *pid), 64).value_or("");
+    return fmt::format("{} (process {})", trim(name), *pid);
 }
 
 std::vector<BusyPort> find_busy_ports(const std::string& node, const std::string& address,

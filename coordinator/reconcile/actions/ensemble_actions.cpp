@@ -86,10 +86,7 @@ Result<ActionReport> tell_ensemble(const ActionContext& context, const Operation
         });
     for (std::size_t i = 0; i < nodes.size(); ++i) {
         if (!answers[i]) {
-            return answers[i].error().kind == ErrorKind::not_found
-                       ? fail(ErrorKind::refused,
-                              nodes[i].name + " needs a newer agent; run `ballast agent upgrade`")
-                       : std::unexpected(in_context(answers[i].error(), nodes[i].name));
+            return std::unexpected(in_context(answers[i].error(), nodes[i].name));
         }
     }
     return ActionReport{};

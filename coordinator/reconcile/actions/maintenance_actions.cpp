@@ -42,7 +42,7 @@ Result<ActionReport> stop_for_maintenance(const ActionContext& context, const Op
     }
     auto command =
         agent_api::make_command(agent_api::Verb::stop, agent_api::maintenance_reason(goal.host));
-    set_stop_purpose(command, agent_api::for_maintenance(goal.host), *report);
+    command.stopped_for = agent_api::for_maintenance(goal.host);
     if (const auto& jvm = find_node(context.view, action.nodes.front())->incarnation;
         !jvm.empty()) {
         command.expected_incarnation = jvm;

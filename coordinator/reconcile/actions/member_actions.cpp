@@ -139,7 +139,7 @@ Result<ActionReport> unregister_brokers(const ActionContext& context,
         if (!unregistered) {
             report.notes.push_back(fmt::format(
                 "{} is still registered in Kafka ({}); the coordinator keeps trying to unregister "
-                "it. If the agents are outdated, run `ballast agent upgrade`",
+                "it",
                 name, unregistered.error().message));
         }
     }
@@ -165,7 +165,7 @@ Result<ActionReport> unregister_controllers(const ActionContext& context,
                                      return kafka::unregister_controller(exchange, node->id, limit);
                                  });
         if (!unregistered) {
-            report.notes.push_back(fmt::format("{} is still registered in Kafka ({}); run {}", name,
+            report.items.push_back(fmt::format("{} is still registered in Kafka ({}); run {}", name,
                                                unregistered.error().message, kUnregisterByHand));
         }
     }

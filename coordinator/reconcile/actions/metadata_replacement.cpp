@@ -74,7 +74,6 @@ void settle_newer_records(const LossConsent& consent,
 Result<bool> plan_metadata_replacement(const ActionContext& context, const NodeIdentity& node,
                                        bool votes, const LossConsent& consent,
                                        PreparedFor<contract::ReplaceNode>& prepared) {
-    // An older agent cannot tell.
     const auto found = ask_metadata_damage(context, node, {}).value_or(Json::objectValue);
     TRY(const auto file, JsonView(found).string_or("file", ""));
     const auto missed = agent_api::read_log_position(found["missed_recovery"]);

@@ -28,12 +28,8 @@ Result<std::vector<PasswordSerials>> ask_password_serials(const AdminCluster& cl
     for (std::size_t i = 0; i < answers.size(); ++i) {
         const auto& node = cluster.nodes[i];
         if (!answers[i]) {
-            return fail(
-                ErrorKind::refused,
-                node.name + (answers[i].error().kind == ErrorKind::not_found
-                                 ? " has an agent of an earlier release; upgrade the agents first"
-                                 : " does not answer, and every node must take part"),
-                "NOT_SAFE");
+            return fail(ErrorKind::refused,
+                        node.name + " does not answer, and every node must take part", "NOT_SAFE");
         }
         TRY(const auto root, parse_json(*answers[i]));
         TRY(const auto stored, JsonView(root).integer("stored"));
@@ -108,9 +104,9 @@ Result<PreparedFor<contract::RotatePassword>> prepare(const ActionContext& conte
     const auto present =
         parse_replication_passwords(find_replication_password(context.cluster.folder).value_or(""));
     if (present.current.empty()) {
-        return fail(
-            ErrorKind::refused,
-            "the coordinator has no inter-broker password to rotate; see docs/upgrading.md");
+        return fail(ErrorKind::refused,
+                    "the coordinator has no inter-broker password to rotate; see "
+                    "docs/reference/security-details.md");
     }
     TRY(const auto nodes, ask_password_serials(context.cluster));
     RollOptions roll{.allow_unavailable = goal.allow_unavailable};

@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "common/agent_api/at_once.hpp"
-#include "common/agent_api/old_versions.hpp"
 #include "common/agent_api/stop_purpose.hpp"
 #include "common/agent_api/symptoms.hpp"
 #include "common/base/json.hpp"
@@ -95,7 +94,7 @@ Result<bool> stop_controller(const ActionContext& context, const std::string& na
         return report.state == node_state::kStopped;
     }
     auto command = agent_api::make_command(agent_api::Verb::stop, agent_api::kRecoveryReason);
-    set_stop_purpose(command, agent_api::kForQuorumRecovery, report);
+    command.stopped_for = agent_api::kForQuorumRecovery;
     command.force_after =
         std::chrono::seconds{nodes.front().role == Role::kafka && report.ready ? 180 : 15};
     command.epoch = std::max<std::uint64_t>(report.epoch, 1);
@@ -337,12 +336,6 @@ Result<void> check_surveyed_nodes(const ClusterView& view, const LogSurvey& surv
         if (node.log && !is_heard) {
             return fail(ErrorKind::refused, "the state of " + node.node + " is not known yet",
                         "NOT_KNOWN");
-        }
-        if (!node.log && agent_api::lacks_route(node.log.error(), agent_api::kMetadataLogPath)) {
-            return fail(
-                ErrorKind::refused,
-                "the agent of " + node.node + " is too old for a recovery; upgrade it first",
-                "AGENT_OUTDATED");
         }
         if (!node.log && is_heard && !seen->incarnation.empty()) {
             return fail(ErrorKind::refused,

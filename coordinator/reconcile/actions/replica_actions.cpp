@@ -6,7 +6,6 @@
 
 #include "common/agent_api/at_once.hpp"
 #include "common/agent_api/damaged_copies.hpp"
-#include "common/agent_api/old_versions.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "common/kafka/features.hpp"
@@ -44,9 +43,7 @@ Json::Value read_copy_check(const Result<std::string>& answer) {
         return *check;
     }
     Json::Value failed;
-    failed["error"] = agent_api::lacks_route(check.error(), agent_api::kReplicaCheckPath)
-                          ? "its agent is too old; upgrade the agents first"
-                          : check.error().message;
+    failed["error"] = check.error().message;
     return failed;
 }
 

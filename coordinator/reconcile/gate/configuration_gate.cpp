@@ -27,6 +27,12 @@
 namespace ballast::coordinator {
 namespace {
 
+std::unexpected<Refusal> unconfirmed_in_api(Error error, std::string_view member) {
+    auto refusal = refused(std::move(error));
+    refusal.error().api_advice = fmt::format("set /{} to true to confirm it", member);
+    return refusal;
+}
+
 Gated<void> check_consent(const DocumentChange& change, const Work& work) {
     auto confirmed = check_confirmed(change, {.loss = work.document.accepts_loss,
                                               .less_security = work.document.accepts_less_security,
@@ -34,13 +40,9 @@ Gated<void> check_consent(const DocumentChange& change, const Work& work) {
     if (confirmed) {
         return {};
     }
-    auto error = std::move(confirmed).error();
-    if (error.code != kBlocksWrites) {
-        error.message += error.code == kMayLoseRecords
-                             ? "; set /accept_loss to true to confirm it"
-                             : "; set /accept_less_security to true to confirm it";
-    }
-    return refused(error);
+    const auto& error = confirmed.error();
+    const auto* const member = error.code == kMayLoseRecords ? "accept_loss" : "accept_less_security";
+    return error.code == kBlocksWrites ? refused(error) : unconfirmed_in_api(error, member);
 }
 
 namespace net = boost::asio;
@@ -219,18 +221,15 @@ Gated<void> check_lasting_effects(const ReviewedChange& reviewed, const Operatio
         return {};  // The consent to an operation covers its stages.
     }
     if (!reviewed.client_errors.empty() && !request.work.options.allow_client_errors) {
-        return refused({ErrorKind::refused,
-                        "this change cuts off clients (" + join(reviewed.client_errors, "; ") +
-                            "); set /allow_client_errors to true to confirm it",
-                        kClientErrors});
+        return unconfirmed_in_api({ErrorKind::refused,
+                        "this change cuts off clients (" + join(reviewed.client_errors, "; ") + ")",
+                        kClientErrors}, "allow_client_errors");
     }
     if (auto effect = irreversible_step(reviewed.change);
         !effect.empty() && !request.accepts_irreversible) {
         effect.pop_back();
-        return refused({ErrorKind::refused,
-                        "this change cannot be undone (" + effect +
-                            "); set /accept_irreversible to true to confirm it",
-                        "IRREVERSIBLE"});
+        return unconfirmed_in_api({ErrorKind::refused,
+                        "this change cannot be undone (" + effect + ")", "IRREVERSIBLE"}, "accept_irreversible");
     }
     return {};
 }

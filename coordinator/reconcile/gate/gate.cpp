@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 #include <json/value.h>
+#include <algorithm>
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/this_coro.hpp>
 #include <boost/asio/use_awaitable.hpp>
@@ -33,6 +34,17 @@ net::awaitable<Result<void>> await_right_to_act(GateParts& parts, OperationKind 
         pause.expires_after(std::chrono::milliseconds{200});
         co_await pause.async_wait(net::use_awaitable);
     }
+}
+
+// A coordinator that has just started has not asked the agents yet.
+net::awaitable<Result<void>> await_agent_versions(GateParts& parts, OperationKind kind) {
+    const auto is_unasked = [](const NodeView& node) {
+        return !node.heard && node.silence.empty();
+    };
+    if (!parts.view() || std::ranges::any_of(parts.view()->nodes, is_unasked)) {
+        co_await parts.catch_up();
+    }
+    co_return parts.view() ? check_agent_versions(kind, *parts.view()) : Result<void>();
 }
 
 guard::OperationRisks risks_of(const Work& work, const std::string& body) {
@@ -73,6 +85,11 @@ net::awaitable<Gated<Operation>> settle_and_begin(GateParts& parts, OperationReq
     }
     if (const auto may = co_await await_right_to_act(parts, kind); !may) {
         co_return refused(may.error());
+    }
+    if (wanted.parent.empty()) {
+        if (const auto may = co_await await_agent_versions(parts, kind); !may) {
+            co_return refused(may.error());
+        }
     }
     if (has_stages(kind)) {
         CO_TRY(wanted, co_await settle_staged(parts, std::move(wanted), std::move(body)));

@@ -27,9 +27,7 @@ std::unexpected<Refusal> no_migration(const char* code, const char* message,
 Result<MetadataComparison> compare_with_kafka(const AdminCluster& cluster,
                                               const Result<std::string>& kept) {
     constexpr std::size_t kNamed = 20;
-    // An earlier release kept it in the cluster directory.
-    const auto earlier = read_file(cluster.folder.root / "before-migration.json");
-    TRY(const auto text, kept || !earlier ? kept : earlier);
+    TRY(const auto text, kept);
     TRY(const auto before, parse_inventory(text));
     TRY(const auto present, ask_any_broker<Inventory>(broker_agents(cluster), read_inventory,
                                                       std::chrono::seconds{20}));

@@ -63,8 +63,10 @@ net::awaitable<Result<StagedPlan>> plan_staged(GateParts& parts, OperationReques
     co_await parts.catch_up();
     StagedPlan plan;
     plan.prepared.details = Json::objectValue;
-    if (const auto may = check_may_act(wanted.work.kind, *parts.view()); !may) {
-        plan.prepared.refusal = may.error();
+    const auto may = check_may_act(wanted.work.kind, *parts.view());
+    if (const auto may_begin = may ? check_agent_versions(wanted.work.kind, *parts.view()) : may;
+        !may_begin) {
+        plan.prepared.refusal = may_begin.error();
         co_return plan;
     }
     Result<PreparedGoal> prepared;

@@ -50,7 +50,7 @@ class Oldest(Mirroring):
         self.check_without_coordinator()
 
     def check_lost_copy(self, target):
-        self.ballast("node", "stop", "kafka-0")
+        self.ballast("node", "stop", "kafka-0", "--force")
         for segment in self.folder.glob("new/**/events-0/*"):
             if segment.stem.isdigit():
                 segment.unlink()

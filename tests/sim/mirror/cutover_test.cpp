@@ -197,7 +197,11 @@ TEST_F(ReadyMove, RefusesToLeaveHiddenRecordsBehind) {
 TEST_F(ReadyMove, ReadsTheSourceWhenItIsRepeated) {
     move.produce({Move::kLeftBehindTopic, 0}, move.clock.now);
     ASSERT_THAT(cut_over({.accepts_loss_in = {Move::kLeftBehindTopic}}), StartsWith("yes"));
-    EXPECT_EQ(cut_over(), "yes\nLOSS_ACCEPTED: the cutover has accepted a loss in: shuffle\n");
+    move.source.add_topic("__vendor", 1, {});
+    EXPECT_EQ(
+        cut_over(),
+        "yes\nLOSS_ACCEPTED: the cutover has accepted a loss in: shuffle\n"
+        "NOT_MIRRORED: the source also has topics that this mirror has not copied: shuffle\n");
 
     auto& log = move.source.log({"events", 1});
     log.append({.key = "late", .value = "1"});
@@ -223,12 +227,14 @@ TEST_F(ReadyMove, RefusesToLeaveATopicWithAReservedNameBehind) {
 class SharedMove : public ReadyMove {
   protected:
     const PartitionName jobs{"limited", 0};
+    const PartitionName other{"limited", 1};
     const std::string group = Move::kSharingGroup;
 
     void SetUp() override {
         ReadyMove::SetUp();
         move.source.share_groups.insert(group);
         move.source.groups[group][jobs] = move.source.log(jobs).end - 5;
+        move.source.groups[group][other] = move.source.log(other).end;
     }
 };
 
@@ -255,6 +261,12 @@ TEST_F(SharedMove, NeedsAStartOffsetOrAnEarlierOne) {
     EXPECT_THAT(cut_over(), StartsWith("yes"));
     move.source.groups[group][jobs] = start;
     EXPECT_EQ(move.broken_promise(), "");
+}
+
+TEST_F(SharedMove, NeedsAStartOffsetInAPartitionThatKafkaOmits) {
+    move.source.groups[group].erase(other);
+    EXPECT_THAT(cut_over(),
+                AllOf(StartsWith("no\nSHARE_GROUP"), HasSubstr("workers in limited-1")));
 }
 
 TEST_F(SharedMove, FailsOverWithoutHoldingBackTheOtherGroups) {

@@ -89,7 +89,6 @@ ClusterView ClusterModel::view() const {
             continue;
         }
         if (quorum_role_ == Role::kafka) {
-            seen.knows_pools = true;
             seen.controllers = fmt::to_string(fmt::join(node.controllers, ","));
         }
         seen.heard = now_;

@@ -50,6 +50,43 @@ TEST_F(CoordinatorAbsence, DoesNotFollowFromAnUnreadableToken) {
     EXPECT_FALSE(coordinator_absence(folder_));
 }
 
+boost::asio::awaitable<http::Response> respond_with(std::string body) {
+    co_return http::Response{.body = std::move(body)};
+}
+
+TEST_F(CoordinatorAbsence, OneBelowTheVersionFloorGetsNoChange) {
+    for (const auto& [health, of_change, of_new_route] :
+         {std::tuple{"{}", "VERSION_TOO_OLD", "VERSION_TOO_OLD"},
+          {R"({"coordinator_version":"0.3.0"})", "VERSION_TOO_OLD", "VERSION_TOO_OLD"},
+          {R"({"coordinator_version":"0.4.0"})", "", "COORDINATOR_OUTDATED"}}) {
+        const auto route = [](const char* method, const char* path, std::string body) {
+            return http::Route{
+                .method = method,
+                .pattern = path,
+                .least = http::Role::none,
+                .handler = [body](const http::Request&) { return respond_with(body); },
+ .only_reads = true};
+        };
+        boost::asio::io_context io;
+        http::Server server(io.get_executor(),
+                            std::make_shared<http::Router>(std::vector{
+                                route("GET", "/v1/health", health), route("POST", "/change", "{}")}),
+                            nullptr, {});
+        ASSERT_TRUE(server.listen(kAddress, ports::kCoordinator));
+        std::thread serving([&] { io.run(); });
+        const auto code_of = [&](const char* method, const char* path) {
+            const auto answer = ask_coordinator(find_coordinator(folder_).value(),
+                                                {.method = method, .target = path});
+            return answer ? "" : answer.error().code;
+        };
+        EXPECT_EQ(code_of("GET", "/v1/health"), "");
+        EXPECT_EQ(code_of("POST", "/change"), of_change) << health;
+        EXPECT_EQ(code_of("GET", "/new"), of_new_route) << health;
+        io.stop();
+        serving.join();
+    }
+}
+
 TEST_F(CoordinatorAbsence, DoesNotHoldForOneThatIsBusy) {
     http::Server full(io_.get_executor(),
                       std::make_shared<http::Router>(std::vector<http::Route>{}), nullptr,

@@ -12,6 +12,7 @@ TEST(DisplayWidth, CountsColumnsNotBytes) {
     EXPECT_EQ(display_width("日本"), 4U);
     EXPECT_EQ(display_width("e\xCC\x81"), 1U);  // e and a combining acute accent
     EXPECT_EQ(display_width("🚀"), 2U);
+    EXPECT_EQ(display_width("✅"), 2U);
     EXPECT_EQ(display_width("\xff\xfe"), 2U);
     EXPECT_EQ(display_width("\x1b[31mred\x1b[0m"), 3U);
 }

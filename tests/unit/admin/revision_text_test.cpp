@@ -10,6 +10,11 @@ TEST(RevisionText, NamesItsRevisionForWhoChangesIt) {
     EXPECT_EQ(text, "# revision 12, since noon\nname: demo\n");
     EXPECT_EQ(revision_named_in(text), 12);
     EXPECT_EQ(revision_named_in("\xEF\xBB\xBF" + text), 12) << "as some editors save it";
+    std::string utf16 = "\xFF\xFE";
+    for (const char c : text) {
+        utf16 += {c, '\0'};
+    }
+    EXPECT_EQ(revision_named_in(utf16), 12) << "as PowerShell's > saves it";
     EXPECT_EQ(revision_named_in("# revision 7\r\nname: demo\r\n"), 7);
     EXPECT_EQ(revision_text(0, "", "name: demo\n"), "name: demo\n");
 }

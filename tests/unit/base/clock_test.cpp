@@ -17,6 +17,11 @@ TEST(Clock, WritesRfc3339) {
               "1969-12-31T23:59:59.999Z");
 }
 
+TEST(Clock, WritesEnglishNamesInUtc) {
+    const std::chrono::sys_seconds second(784'111'777s);  // The example is that of RFC 9110.
+    EXPECT_EQ(format_utc(second, "%a, %d %b %Y %T GMT"), "Sun, 06 Nov 1994 08:49:37 GMT");
+}
+
 TEST(Clock, ReadsRfc3339) {
     EXPECT_EQ(parse_rfc3339("2026-01-31T09:05:07Z"),
               sys_days(year(2026) / 1 / 31) + 9h + 5min + 7s);

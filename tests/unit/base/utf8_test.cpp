@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "common/base/marked_text.hpp"
+
 namespace ballast {
 namespace {
 
@@ -24,12 +26,28 @@ INSTANTIATE_TEST_SUITE_P(
     ::testing::Values(Utf8Case{"ascii", "plain", "plain"}, Utf8Case{"two", "\xC3\xBC", "\xC3\xBC"},
                       Utf8Case{"four", "\xF0\x9F\x98\x80", "\xF0\x9F\x98\x80"},
                       Utf8Case{"latin1", "f\xFCr", "f" + kBad + "r"},
-                      Utf8Case{"truncated", "a\xE2\x82", "a" + kBad},
+                      Utf8Case{"truncated", "a\xE2\x82", "a" + kBad + kBad},
+                      Utf8Case{"before_a_quote", "\xE2\"", kBad + "\""},
                       Utf8Case{"overlong", "\xC0\x80", kBad + kBad},
                       Utf8Case{"surrogate", "\xED\xA0\x80", kBad + kBad + kBad},
                       Utf8Case{"too_high", "\xF4\x90\x80\x80", kBad + kBad + kBad + kBad},
                       Utf8Case{"nul", std::string("a\0b", 3), "a" + kBad + "b"}),
     [](const auto& param) { return param.param.name; });
+
+TEST(Utf16, HalfAPairTakesNothingWithIt) {
+    EXPECT_EQ(to_utf16("aü😀"), u"aü😀");
+    EXPECT_EQ(from_utf16(u"aü😀"), "aü😀");
+    EXPECT_EQ(from_utf16(std::u16string{0xD83D, u'a', 0xDE00}), kBad + "a" + kBad);
+}
+
+TEST(MarkedText, IsDecodedAsItsMarkSays) {
+    EXPECT_EQ(without_mark("\xFF\xFE\xAC\x20\x3D\xD8\x01\xDE"), "€😁");
+    EXPECT_EQ(without_mark("\xFE\xFF\x20\xAC\xD8\x3D\xDE\x01"), "€😁");
+    EXPECT_EQ(without_mark("\xFF\xFE\xAC\x20\x3D"), "€" + kBad);
+    EXPECT_EQ(without_mark("\xFF\xFE"), "");
+    EXPECT_EQ(without_mark("\xEF\xBB\xBF€"), "€");
+    EXPECT_EQ(without_mark("f\xFCr"), "f\xFCr");
+}
 
 TEST(Utf8Prefix, CutsBetweenCharacters) {
     EXPECT_EQ(utf8_prefix("a\xE2\x82\xAC", 3), "a");

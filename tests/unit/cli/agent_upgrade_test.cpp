@@ -1,8 +1,8 @@
-#include "coordinator/cli/node/agent_upgrade.hpp"
-
+// `ballast agent upgrade` while the coordinator is down.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "coordinator/cli/node/orders.hpp"
 #include "tests/unit/cli/fake_agents.hpp"
 #include "tests/unit/cli/fake_terminal.hpp"
 
@@ -36,17 +36,21 @@ struct AgentUpgrade : testing::Test {
         for (int id = 0; id < brokers; ++id) {
             nodes.push_back(broker(id));
         }
-        return upgrade_agents({.agents = std::ref(agents),
-                               .clock = clock,
-                               .pause =
-                                   [this](std::chrono::milliseconds time) {
-                                       clock.advance(time);
-                                       return false;
-                                   }},
-                              {.binary = "/opt/new/ballast-agent",
-                               .sha256 = kSum,
-                               .timeout = std::chrono::minutes(1)},
-                              nodes, terminal);
+        return give_orders({.agents = std::ref(agents),
+                            .clock = clock,
+                            .terminal = terminal,
+                            .pause =
+                                [this](std::chrono::milliseconds time) {
+                                    clock.advance(time);
+                                    return false;
+                                }},
+                           {.verb = agent_api::Verb::upgrade_agent,
+                            .reason = "test",
+                            .force_after = {},
+                            .timeout = std::chrono::minutes(1),
+                            .binary = "/opt/new/ballast-agent",
+                            .sha256 = kSum},
+                           nodes);
     }
 };
 
@@ -57,10 +61,7 @@ TEST_F(AgentUpgrade, IsProvedByTheNewAgentWithTheSameJvm) {
         .sends = {accepted()},
         .states = {accepted(), accepted(), kDone}};
     EXPECT_EQ(upgrade(), 0) << fake.err;
-    EXPECT_EQ(
-        fake.out,
-        "  kafka-0        upgraded    agent 0.1.0 -> 0.2.0, pid 40 -> 41, JVM 50 kept running, "
-        "0.8 s\n");
+    EXPECT_THAT(fake.out, HasSubstr("agent 0.1.0 -> 0.2.0, pid 40 -> 41, JVM 50 kept running"));
     ASSERT_EQ(agents.sent.size(), 1U);
     EXPECT_EQ(agents.sent[0].verb, agent_api::Verb::upgrade_agent);
     EXPECT_EQ(agents.sent[0].binary, "/opt/new/ballast-agent");
@@ -81,11 +82,9 @@ TEST_F(AgentUpgrade, EndsWhereANodeWentBackToItsOldAgent) {
         .sends = {accepted()},
         .states = {test::told("failed", "it ended with exit 1 after 0.3 s")}};
     EXPECT_EQ(upgrade(3), 1);
-    EXPECT_EQ(fake.out, "");
-    EXPECT_EQ(
-        fake.err,
-        "error: kafka-0: rolled back to the previous agent (0.1.0): it ended with exit 1 after 0.3 "
-        "s\nnext: ballast events kafka-0 --since 10m\nnot processed: kafka-1, kafka-2\n");
+    EXPECT_THAT(fake.err, HasSubstr("error: kafka-0: rolled back to the previous agent: it ended "
+                                    "with exit 1 after 0.3 s\n"));
+    EXPECT_THAT(fake.err, HasSubstr("not processed: kafka-1, kafka-2\n"));
     EXPECT_EQ(agents.sent.size(), 1U);
 }
 
@@ -119,7 +118,7 @@ TEST_F(AgentUpgrade, TimesOut) {
     agents.nodes["kafka-0"] = {
         .reports = {with_agent(0, 40, "0.1.0")}, .sends = {accepted()}, .states = {accepted()}};
     EXPECT_EQ(upgrade(), 5);
-    EXPECT_THAT(fake.err, HasSubstr("timed out after 1m0s: agent 0.1.0, pid 40, command accepted"));
+    EXPECT_THAT(fake.err, HasSubstr("timed out after 1m0s; the request remains in effect"));
     // A new pid alone proves nothing: it may be the old agent's next life.
     agents.nodes["kafka-0"].reports = {with_agent(0, 40, "0.1.0"), with_agent(0, 41, "0.1.0")};
     EXPECT_EQ(upgrade(), 5);

@@ -9,35 +9,36 @@
 namespace ballast::cli {
 namespace {
 
-Answer sample_answer() {
-    return Answer::Members{
-        {"name", "demo"},
-        {"empty", ""},
-        {"count", 3},
-        {"ready", true},
-        {"none", Answer::List{}},
-        {"nothing", Answer::Members{}},
-        {"nodes", Answer::List{Answer::Members{{"id", 0}, {"isr", Answer::List{1, 2}}},
-                               Answer::Members{{"id", 1}, {"isr", Answer::List{}}}, "last"}}};
-}
+constexpr const char* kSampleAnswer =
+    R"({"count":3,"empty":"","name":"größe","nodes":[{"id":0,"isr":[1,2]},{"id":1,"isr":[]},"last"],)"
+    R"("none":[],"nothing":{},"ready":true,"share":-8.2,"unknown":null})";
 
-TEST(Answer, IsJsonInTheMembersOrder) {
-    EXPECT_EQ(sample_answer().json_line(),
-              R"({"name":"demo","empty":"","count":3,"ready":true,"none":[],"nothing":{},)"
-              R"("nodes":[{"id":0,"isr":[1,2]},{"id":1,"isr":[]},"last"]})"
-              "\n");
-    EXPECT_EQ(Answer(Answer::Members{{"a", Answer::List{1}}}).json(),
-              "{\n  \"a\": [\n    1\n  ]\n}\n");
+TEST(Answer, IsJson) {
+    EXPECT_EQ(json_line(parse_json(kSampleAnswer).value()), std::string(kSampleAnswer) + "\n");
+    EXPECT_EQ(
+        structured_text(parse_json(R"({"a":[1],"b":{"c":": "}})").value(), OutputFormat::json),
+        "{\n  \"a\": [\n    1\n  ],\n  \"b\": {\n    \"c\": \": \"\n  }\n}\n");
 }
 
 TEST(Answer, IsBlockYaml) {
-    EXPECT_EQ(sample_answer().yaml(),
-              "name: demo\nempty: \"\"\ncount: 3\nready: true\nnone: []\nnothing: {}\nnodes:\n"
+    EXPECT_EQ(structured_text(parse_json(kSampleAnswer).value(), OutputFormat::yaml),
+              "count: 3\nempty: \"\"\nname: \"größe\"\nnodes:\n"
               "  - id: 0\n    isr:\n      - 1\n      - 2\n"
               "  - id: 1\n    isr: []\n"
-              "  - last\n");
-    EXPECT_EQ(Answer(Answer::List{}).yaml(), "[]\n");
-    EXPECT_EQ(Answer(Answer::List{Answer::List{1}, "x"}).yaml(), "- - 1\n- x\n");
+              "  - last\nnone: []\nnothing: {}\nready: true\nshare: -8.2\nunknown: null\n");
+    EXPECT_EQ(stream_item(Json::arrayValue, OutputFormat::yaml), "---\n[]\n");
+}
+
+TEST(Answer, WholeNumbersHaveNoFraction) {
+    const auto answer = json_object({{"a", json_object({{"rate", 1048576.0}})}});
+    EXPECT_EQ(json_line(answer), "{\"a\":{\"rate\":1048576}}\n");
+    EXPECT_EQ(structured_text(answer, OutputFormat::yaml), "a:\n  rate: 1048576\n");
+}
+
+TEST(Answer, HasNoControlCharactersOrInvalidBytes) {
+    const auto answer = json_object({{"a", "\x1b\x7f\u009b\xE2"}});
+    EXPECT_EQ(json_line(answer), "{\"a\":\"\\u001b\\u007f\\u009b\uFFFD\"}\n");
+    EXPECT_EQ(structured_text(answer, OutputFormat::yaml), "a: \"\\x1b\\x7f\\x9b\\ufffd\"\n");
 }
 
 class TextValue : public testing::TestWithParam<const char*> {};
@@ -45,12 +46,12 @@ class TextValue : public testing::TestWithParam<const char*> {};
 // What readers get back is the text that was written, as a text.
 TEST_P(TextValue, SurvivesJsonAndYaml) {
     const std::string text = GetParam();
-    const Answer answer = Answer::Members{{"value", text}, {"list", Answer::List{text}}};
-    const auto json = parse_json(answer.json());
-    ASSERT_TRUE(json) << answer.json();
+    const auto answer = json_object({{"value", text}, {"list", text_array({text})}});
+    const auto json = parse_json(structured_text(answer, OutputFormat::json));
+    ASSERT_TRUE(json) << json_line(answer);
     EXPECT_EQ((*json)["value"].asString(), text);
-    const YAML::Node yaml = YAML::Load(answer.yaml());
-    EXPECT_EQ(yaml["value"].as<std::string>(), text) << answer.yaml();
+    const YAML::Node yaml = YAML::Load(structured_text(answer, OutputFormat::yaml));
+    EXPECT_EQ(yaml["value"].as<std::string>(), text);
     EXPECT_EQ(yaml["list"][0].as<std::string>(), text);
     // A quoted scalar has the tag "!", so that no reader takes it for a number or a truth.
     const bool plain = yaml["value"].Tag() == "?";

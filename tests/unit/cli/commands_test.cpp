@@ -210,7 +210,7 @@ TEST_F(Commands, ConfigImportKnowsZooKeepersFile) {
     EXPECT_EQ(ballast({"config", "import", properties}), 0) << fake_.err;
     EXPECT_THAT(fake_.out, HasSubstr("zookeeper:\n  config:\n    maxClientCnxns: 0\n"));
     EXPECT_EQ(ballast({"config", "import", file("apiVersion: ballast/v1\n")}), 2);
-    EXPECT_THAT(fake_.err, HasSubstr("the file is YAML, not a properties file"));
+    EXPECT_THAT(fake_.err, HasSubstr("give a server.properties or zoo.cfg"));
 }
 
 TEST_F(Commands, NamesAreForScripts) {

@@ -23,13 +23,13 @@ class ConfirmedRollback : public testing::Test {
         bodies_.push_back(body);
         if (may_lose_ && !body["accept_loss"].asBool()) {
             return fail(ErrorKind::refused,
-                        "loss (hours: 9 -> 1); set /accept_loss to true to confirm it",
+                        "loss (hours: 9 -> 1)",
                         coordinator::kMayLoseRecords);
         }
         if (less_secure_ && !body["accept_less_security"].asBool()) {
             return fail(
                 ErrorKind::refused,
-                "weaker (tls: true -> false); set /accept_less_security to true to confirm it",
+                "weaker (tls: true -> false)",
                 coordinator::kLessSecurity);
         }
         return Json::Value("apply-4");
@@ -75,7 +75,7 @@ TEST_F(ConfirmedRollback, NeedsItsOwnFlagForWeakerSecurity) {
 
 TEST_F(ConfirmedRollback, NamesTheFlagThatCutsOffClients) {
     const auto refuse = [](const Json::Value& /*body*/) -> Result<Json::Value> {
-        return fail(ErrorKind::refused, "cut off; set /allow_client_errors to true",
+        return fail(ErrorKind::refused, "cut off",
                     "CLIENT_ERRORS");
     };
     EXPECT_EQ(start_rollback(refuse, {.yes = true}, terminal_).error().message,

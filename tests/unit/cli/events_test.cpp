@@ -43,9 +43,9 @@ TEST(EventLine, IsReadableWithoutColour) {
 
 TEST(EventLine, IsOneObjectForPrograms) {
     EXPECT_EQ(event_json(held(), "kafka-0"),
-              R"({"ts":"2026-01-31T09:00:00.123Z","node":"kafka-0","level":"ERROR",)"
-              R"("kind":"transition","state":"HELD","code":"WRONG_JAVA","message":"Java 11",)"
-              R"("by":"alice"})"
+              R"({"by":"alice","code":"WRONG_JAVA","kind":"transition","level":"ERROR",)"
+              R"("message":"Java 11","node":"kafka-0","state":"HELD",)"
+              R"("ts":"2026-01-31T09:00:00.123Z"})"
               "\n");
 }
 

@@ -61,8 +61,8 @@ TEST(LogText, ColoursNodeAndLevelAndLetsNothingSteerTheTerminal) {
 TEST(LogJson, IsOneObjectALine) {
     LogLine entry = log_line(kTime, "m\n");
     EXPECT_EQ(log_json(entry, "kafka-0"),
-              R"({"ts":"2026-01-31T09:00:00.123Z","node":"kafka-0","level":"WARN",)"
-              R"("logger":"kafka.server.KafkaServer","message":"m\n"})"
+              R"({"level":"WARN","logger":"kafka.server.KafkaServer","message":"m\n",)"
+              R"("node":"kafka-0","ts":"2026-01-31T09:00:00.123Z"})"
               "\n");
     entry.stack = "s";
     EXPECT_TRUE(log_json(entry, "kafka-0").contains(R"("stack":"s")"));

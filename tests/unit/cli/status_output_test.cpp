@@ -123,9 +123,10 @@ TEST(StatusOutput, NamesWarningsOfNodesThatAreReady) {
         table.ends_with("\n\nzookeeper-1  SERVING  DISK_NEARLY_FULL  4 % are free (3 min)\n"
                         "zookeeper-1  SERVING  CERTIFICATE_EXPIRING  in 6 days (2 days)\n"))
         << table;
-    EXPECT_TRUE(to_answer(status).json_line().contains(
-        R"("ready":true,"code":"DISK_NEARLY_FULL","reason":"4 % are free")"));
-    EXPECT_FALSE(to_answer(status).json_line().contains("CERTIFICATE_EXPIRING"));
+    EXPECT_THAT(json_line(to_answer(status)),
+                testing::ContainsRegex(
+                    R"("code":"DISK_NEARLY_FULL"[^}]*"ready":true,"reason":"4 % are free")"));
+    EXPECT_FALSE(json_line(to_answer(status)).contains("CERTIFICATE_EXPIRING"));
 }
 
 TEST(StatusOutput, ShowsAFrozenNode) {
@@ -190,12 +191,13 @@ TEST(StatusOutput, NamesTheAgentsWhoseVersionDiffersFromTheCoordinators) {
 TEST(StatusOutput, JsonIsTheContract) {
     ClusterStatus status = sample_status();
     status.nodes.resize(1);
-    EXPECT_EQ(to_answer(status).json_line(),
-              R"({"cluster":"demo","bootstrap":"127.10.2.1:9092,127.10.2.2:9092","nodes":[)"
-              R"({"name":"zookeeper-1","role":"zookeeper","id":1,"state":"SERVING","ready":true,)"
-              R"("code":"","reason":"","since":"2026-01-31T09:00:00Z","pid":120,"agent_pid":119,)"
-              R"("address":"127.10.1.1","restarts":0,"heap_bytes":268435456,"rss_bytes":84000000,)"
-              R"("config_revision":"0123456789ab","drained":false}]})"
+    EXPECT_EQ(json_line(to_answer(status)),
+              R"({"bootstrap":"127.10.2.1:9092,127.10.2.2:9092","cluster":"demo","nodes":[)"
+              R"({"address":"127.10.1.1","agent_pid":119,"code":"",)"
+              R"("config_revision":"0123456789ab","drained":false,"heap_bytes":268435456,"id":1,)"
+              R"("name":"zookeeper-1","pid":120,"ready":true,"reason":"","restarts":0,)"
+              R"("role":"zookeeper","rss_bytes":84000000,"since":"2026-01-31T09:00:00Z",)"
+              R"("state":"SERVING"}]})"
               "\n");
 }
 
@@ -204,25 +206,25 @@ TEST(StatusOutput, YamlIsTheSame) {
     ClusterStatus status = sample_status();
     status.nodes.resize(1);
     EXPECT_EQ(render_status(status, OutputFormat::yaml, fake.make(), now()),
-              R"(cluster: demo
-bootstrap: "127.10.2.1:9092,127.10.2.2:9092"
+              R"(bootstrap: "127.10.2.1:9092,127.10.2.2:9092"
+cluster: demo
 nodes:
-  - name: zookeeper-1
-    role: zookeeper
-    id: 1
-    state: SERVING
-    ready: true
-    code: ""
-    reason: ""
-    since: "2026-01-31T09:00:00Z"
-    pid: 120
+  - address: "127.10.1.1"
     agent_pid: 119
-    address: "127.10.1.1"
-    restarts: 0
-    heap_bytes: 268435456
-    rss_bytes: 84000000
+    code: ""
     config_revision: "0123456789ab"
     drained: false
+    heap_bytes: 268435456
+    id: 1
+    name: zookeeper-1
+    pid: 120
+    ready: true
+    reason: ""
+    restarts: 0
+    role: zookeeper
+    rss_bytes: 84000000
+    since: "2026-01-31T09:00:00Z"
+    state: SERVING
 )");
 }
 

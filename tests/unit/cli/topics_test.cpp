@@ -82,11 +82,10 @@ TEST(TopicOutput, IsYamlAndJson) {
     topic.topic.partitions.resize(1);
     EXPECT_EQ(
         render_topic(topic_json(topic, {}), OutputFormat::yaml, fake.make()),
-        "name: orders\ninternal: false\nreplication_factor: 2\npartitions:\n  - id: 0\n    leader: "
-        "1\n"
-        "    replicas:\n      - 1\n      - 2\n    isr:\n      - 1\n      - 2\n    min_isr: 2\n"
-        "    log_start_offset: null\n    log_end_offset: null\n    bytes: null\n"
-        "config:\n  retention.ms: \"60000\"\nsettings: []\ngroups: null\n");
+        "config:\n  retention.ms: \"60000\"\ngroups: null\ninternal: false\nname: orders\n"
+        "partitions:\n  - bytes: null\n    id: 0\n    isr:\n      - 1\n      - 2\n    leader: 1\n"
+        "    log_end_offset: null\n    log_start_offset: null\n    min_isr: 2\n"
+        "    replicas:\n      - 1\n      - 2\nreplication_factor: 2\nsettings: []\n");
     EXPECT_EQ(render_topics({}, OutputFormat::json, fake.make()), "{\n  \"topics\": []\n}\n");
 }
 

@@ -1,6 +1,7 @@
 #include "coordinator/cli/up/first_verdict.hpp"
 
 #include <gtest/gtest.h>
+#include <json/value.h>
 
 namespace ballast::cli {
 namespace {
@@ -14,6 +15,19 @@ TEST(FirstVerdict, IsToldOnceItLasts) {
     EXPECT_TRUE(is_settled("DEGRADED", seconds{3}));
     EXPECT_TRUE(is_settled("UNSAFE", seconds{3}));
     EXPECT_FALSE(is_settled("UNKNOWN", seconds{9}));
+}
+
+TEST(FirstVerdict, FailsOnDeclarationsThatWaitingDoesNotApply) {
+    const auto passes = [](const char* code, const char* severity) {
+        Json::Value health;
+        health["findings"][0]["code"] = code;
+        health["findings"][0]["severity"] = severity;
+        return check_no_declaration_left(health).has_value();
+    };
+    EXPECT_FALSE(passes("DECLARATION_REFUSED", "warning"));
+    EXPECT_FALSE(passes("DECLARATIONS_OUTDATED", "warning"));
+    EXPECT_TRUE(passes("DECLARATIONS_OUTDATED", "info"));
+    EXPECT_TRUE(passes("UNDER_REPLICATED", "warning"));
 }
 
 TEST(FirstVerdict, IsWaitedForNoLongerThanTheDeadlineOrAPerson) {

@@ -60,7 +60,24 @@ TEST(StartPlan, NeverReplacesTheCaSilently) {
     facts.nodes.front() = down("zookeeper-1");
     const auto plan = plan_start(facts, small_document(), kWanted);
     EXPECT_THAT(plan.blockers, IsEmpty());
-    EXPECT_THAT(plan.notes, ElementsAre(HasSubstr("a new CA is created")));
+    EXPECT_THAT(plan.irreversible, HasSubstr("a new CA is created"));
+    facts.record->born = false;
+    EXPECT_EQ(plan_start(facts, small_document(), kWanted).irreversible, "");
+}
+
+TEST(StartPlan, RefusesDeclarationsThatItWouldNotStore) {
+    auto facts = facts_of({running("zookeeper-1"), running("kafka-0")});
+    auto wanted = small_document();
+    wanted.declared.is_given = true;
+    wanted.declared.topics.emplace_back().name = "orders";
+    EXPECT_THAT(plan_start(facts, wanted, kWanted).blockers,
+                ElementsAre(HasSubstr("topics.orders: use `ballast apply`")));
+    EXPECT_THAT(
+        plan_start(facts_of({running("zookeeper-1"), down("kafka-0")}), wanted, kWanted).blockers,
+        IsEmpty());
+    facts.declared = wanted.declared;
+    EXPECT_THAT(plan_start(facts, wanted, kWanted).blockers, IsEmpty());
+    EXPECT_THAT(plan_start(facts, small_document(), kWanted).blockers, IsEmpty());
 }
 
 TEST(StartPlan, StartsAllOfANewCluster) {

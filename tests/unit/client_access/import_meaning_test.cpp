@@ -18,12 +18,14 @@ ImportedCluster imported_from(std::string_view text) {
 
 TEST(ImportMeaning, RefusesOtherFormats) {
     const std::pair<const char*, const char*> rows[]{
-        {"controller:\n  replicaCount: 3\n", "YAML"},
-        {"# values\nimage: \"kafka\"\n", "YAML"},
-        {"---\nnum.partitions: 3\n", "YAML"},
-        {R"({"num.partitions": 3})", "JSON"},
-        {"[Service]\nUser=kafka\n", "INI"},
-        {"KAFKA_NUM_PARTITIONS=3\n", "environment variables"},
+        {"controller:\n  replicaCount: 3\n", "know only 0"},
+        {"# values\nimage: \"kafka\"\n", "know only 0"},
+        {"config:\n  num.partitions: 3\n", "'config' is not a setting"},
+        {"---\nnum.partitions: 3\n", "'---' is not a setting"},
+        {R"({"num.partitions": 3})", "know only 0"},
+        {"[Service]\nUser=kafka\n", "know only 0"},
+        {"KAFKA_NUM_PARTITIONS=3\n", "know only 0"},
+        {"broker.rack=K\xf6ln", "broker.rack is not UTF-8"},
         {"bootstrap.servers=a:9092\nsecurity.protocol=SSL\n", "client"},
         {"log4j.rootLogger=INFO\n", "know only 0"},
         {"# nothing\n", "no settings"}};
@@ -64,7 +66,7 @@ TEST(ImportMeaning, ReadsWhatJavaReads) {
         EXPECT_EQ(imported_from(text).document.kafka.config.at("num.partitions"), "3") << text;
     }
     std::vector<std::string> warnings;
-    EXPECT_EQ(read_server_properties("broker.rack=K\xf6ln", warnings)->at("broker.rack"),
+    EXPECT_EQ(read_server_properties("broker.rack=K\\u00f6ln", warnings)->at("broker.rack"),
               "K\u00f6ln");
     EXPECT_THAT(warnings, IsEmpty());
     EXPECT_TRUE(read_server_properties("broker.rack=K\u00f6ln", warnings));

@@ -2,6 +2,10 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "common/base/version.hpp"
+#include "common/cluster/version_floor.hpp"
+#include "common/http/envelope.hpp"
+#include "coordinator/operations/outdated.hpp"
 #include "tests/unit/coordinator_api/api_fixture.hpp"
 
 namespace ballast::coordinator::test {
@@ -55,6 +59,46 @@ TEST(Gate, AChangedNodeCountNeedsItsConfirmation) {
         api.order("/v1/operations", to_json(apply_with(wanted, "queued.max.requests")));
     EXPECT_EQ(code_of(refused), "NOT_WHILE_IT_RUNS");
     EXPECT_THAT(message_of(refused), testing::HasSubstr("/accept_scale"));
+}
+
+TEST(Gate, TheFloorIsThePreviousRelease) {
+    const auto minor = [](std::string_view text) { return std::stoi(std::string(text.substr(2))); };
+    EXPECT_EQ(minor(kPreviousRelease) + 1, minor(version()));
+}
+
+TEST(Gate, AnAgentBelowTheFloorLetsOnlyItsReplacementBegin) {
+    Api api;
+    api.view().own.deployment = Deployment::kubernetes;
+    api.view().nodes.at(1).agent_version = "0.3.0";
+    const auto apply = to_json(apply_with(api.document, "queued.max.requests"));
+    const auto refused = api.order("/v1/operations", apply);
+    EXPECT_EQ(code_of(refused), kVersionTooOld);
+    EXPECT_THAT(message_of(refused), testing::HasSubstr("kafka-1 runs Ballast 0.3.0"));
+    EXPECT_THAT(message_of(refused), testing::HasSubstr("`ballast roll`"));
+    EXPECT_EQ(code_of(api.order("/v1/stop-reservations", R"({"nodes":["kafka-1"]})")),
+              kVersionTooOld);
+    EXPECT_EQ(api.order("/v1/operations", R"({"kind":"roll"})").status, 201);
+}
+
+TEST(Gate, AnAgentOfThePreviousReleaseOrOneThatIsDownHoldsNothingUp) {
+    Api api;
+    for (auto& node : api.view().nodes) {
+        node.agent_version = kPreviousRelease;
+    }
+    auto down = api.view().nodes.front();
+    down.agent_version = "0.3.0";
+    down.heard = api.view().now - std::chrono::minutes{1};
+    EXPECT_TRUE(check_agent_version(down, api.view()));
+    const auto apply = to_json(apply_with(api.document, "queued.max.requests"));
+    EXPECT_EQ(api.order("/v1/operations", apply).status, 201);
+}
+
+TEST(Gate, OnlyClientsOfTheApiAreToldWhichMemberConfirms) {
+    Api api;
+    const auto refused =
+        api.order("/v1/operations", to_json(apply_with(api.document, "log.retention.ms")));
+    EXPECT_THAT(message_of(refused), testing::EndsWith("; set /accept_loss to true to confirm it"));
+    EXPECT_THAT(http::to_error(refused).message, testing::EndsWith(")"));
 }
 
 TEST(Gate, AReplacedCoordinatorNamesItsSuccessor) {

@@ -90,6 +90,19 @@ TEST_F(NodeRoutes, ReserveAStopForTheCommandLineUnlessAnOperationRestartsNodes) 
     EXPECT_EQ(reserve("kafka-0")["blockers"][0]["code"], "OPERATION_ACTIVE");
 }
 
+TEST_F(NodeRoutes, PreviewTheSameAnswerAsAReservationButReserveNothing) {
+    const auto preview = [&](const char* name) {
+        const auto body = fmt::format(R"({{"nodes": ["{}"], "dry_run": true}})", name);
+        return parse_json(api_.order("/v1/stop-reservations", body).body).value()["may_stop"];
+    };
+    EXPECT_EQ(preview("kafka-0")["answer"], "yes");
+    EXPECT_EQ(preview("kafka-1")["answer"], "yes");
+    ASSERT_EQ(api_.order("/v1/stop-reservations", R"({"nodes": ["kafka-0"]})").status, 200);
+    EXPECT_EQ(preview("kafka-1")["answer"], "no");
+    ASSERT_LT(api_.order("/v1/operations", R"({"kind": "roll"})").status, 300);
+    EXPECT_EQ(preview("kafka-0")["blockers"][0]["code"], "OPERATION_ACTIVE");
+}
+
 TEST_F(NodeRoutes, ARestartOfNamedNodesNeedsAConsentForWhatCanNeverBeSpared) {
     api_.view() = cluster_of(3, 3, {{"single", 1, {{{0}, {0}}}}}, {"a", "b", "c"});
     const auto refusal =

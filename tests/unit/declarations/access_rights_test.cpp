@@ -233,6 +233,38 @@ TEST_F(DeclaredRights, AGrantToEveryoneAsksOnlyIfClientsCanLogIn) {
     EXPECT_TRUE(kafka_.command(command, false, true));
 }
 
+TEST_F(DeclaredRights, ADenyForEveryoneAsksIfItOverridesAnAllowAcl) {
+    const std::string deny = "\nacls: [{user: '*', operations: read, topics: pay, deny: true}]";
+    declare(narrow);
+    EXPECT_THAT(declare(narrow + deny), IsEmpty());
+    EXPECT_THAT(report_.refused, ElementsAre(HasSubstr("such as that of User:u")));
+    EXPECT_TRUE(may("pay"));
+    declare(narrow + deny + access_line());
+    EXPECT_FALSE(may("pay"));
+}
+
+TEST_F(DeclaredRights, ADenyForEveryoneCanReplaceTheLastAllowAcl) {
+    declare(narrow);
+    kafka_.configuration.authorization.allow_everyone = true;
+    declare(nothing + "\nacls: [{user: '*', operations: read, topics: pay, deny: true}]");
+    EXPECT_THAT(report_.refused, IsEmpty());
+    EXPECT_FALSE(may("pay"));
+}
+
+TEST_F(DeclaredRights, ACommandThatDeniesEveryoneAsksUnlessItNamesAHost) {
+    declare(narrow);
+    const auto adding = [](kafka::Acl acl, const char* host) {
+        acl.host = host;
+        return ChangeSet{.acls = {{.added = {acl}}}};
+    };
+    const auto deny = sim::read_acl("*", "pay", true);
+    EXPECT_TRUE(kafka_.command(adding(sim::read_acl("*", "unused", true), "*"), false));
+    EXPECT_EQ(kafka_.command(adding(deny, "*"), false).error().code, "NOT_CONFIRMED");
+    EXPECT_TRUE(may("pay"));
+    EXPECT_TRUE(kafka_.command(adding(deny, "10.0.0.7"), false));
+    EXPECT_TRUE(kafka_.command(adding(deny, "*"), true));
+}
+
 TEST_F(DeclaredRights, AnImportLocksOthersOutOnlyWithAConsent) {
     kafka_.configuration.authorization.allow_everyone = true;
     const coordinator::Inventory granted{.acls = std::set{sim::read_acl("u", "a")}};

@@ -6,6 +6,7 @@
 #include "coordinator/admin/topics/import_plan.hpp"
 #include "coordinator/cli/config/declaration_wait.hpp"
 #include "coordinator/state/declarations_file.hpp"
+#include "coordinator/state/directory_migration.hpp"
 #include "tests/unit/declarations/declared_objects.hpp"
 
 namespace ballast {
@@ -362,7 +363,7 @@ TEST_F(DeclaredObjects, ThoseOfFormat4RepeatNoDeletion) {
     const std::filesystem::path folder = BALLAST_DECLARED;
     const auto text = read_file(folder / kDeclarationsFile).value();
     kafka_.files = {.declarations = text,
-                    .record = read_file(folder / kDeclarationsRecord).value()};
+                    .record = migrated_record(read_file(folder / kDeclarationsRecord).value())};
     kafka_.create_topic("old");
     kafka_.create_topic("orders");
     kafka_.logins["leaver"] = "again";

@@ -1,5 +1,6 @@
 #include "coordinator/admin/declared/declared_values.hpp"
 #include "coordinator/admin/declared/folder_store.hpp"
+#include "tests/unit/cli_cluster/temporary_folder.hpp"
 #include "tests/unit/declarations/declared_objects.hpp"
 
 namespace ballast {
@@ -119,7 +120,9 @@ TEST_F(DeclaredObjects, AFullRecordRefusesNoRevocationAndThenAsksOnce) {
 
 // These files have the format of 0.2.0. A file has revoked the ACL on y, and a command that on z.
 TEST_F(DeclaredObjects, TheRevocationsOfTheLastReleaseStillCount) {
-    const AdminCluster cluster{.folder = {BALLAST_REVOKED}};
+    const ballast::test::TemporaryFolder copy;
+    std::filesystem::copy(BALLAST_REVOKED, copy.path(), std::filesystem::copy_options::recursive);
+    const AdminCluster cluster{.folder = {copy.path()}};
     const auto store = open_declarations(cluster, StoreUse::reads).value();
     kafka_.files = {.declarations = store->read_declarations().value(),
                     .record = store->read_record().value()};

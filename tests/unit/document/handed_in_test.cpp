@@ -121,6 +121,15 @@ TEST(HandedIn, NearMissesAreRefused) {
     EXPECT_THAT(refusals_of("zookeeper: {config: {snapcount: 1000}}\n"), HasSubstr("snapCount?"));
 }
 
+TEST(HandedIn, AKafkaThatIsNewerThanTheTablesMayHaveSimilarKeys) {
+    const auto on = [](const std::string& version, const std::string& config) {
+        return refusals_of("kafka: {version: " + version + ", config: {" + config + "}}\n");
+    };
+    EXPECT_THAT(on("4.4.0", "group.share.max.standby.replicas: 1"), HasSubstr("did you mean"));
+    EXPECT_EQ(on("4.40.0", "group.share.max.standby.replicas: 1"), "");
+    EXPECT_THAT(on("4.40.0", "log.retension.ms: 1"), HasSubstr("log.retention.ms?"));
+}
+
 TEST(HandedIn, OtherUnknownKeysAreTold) {
     EXPECT_THAT(warnings_of("kafka: {version: 3.7.2, config: {compression.lz4.level: 3}}\n"),
                 ElementsAre(HasSubstr("Kafka 3.7 has no such key")));

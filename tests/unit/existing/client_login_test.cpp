@@ -26,17 +26,54 @@ TEST(ClientProperties, ReadPasswordsAsEachClientDoes) {
     }
 }
 
-TEST(ClientProperties, AreDecodedAsTheirClientDoes) {
-    const auto password = [](const std::string& login) {
-        return ClientProperties::parse("security.protocol=SASL_SSL\n" + login, "file", {})
+TEST(ClientProperties, AreUtf8WithJavasEscapes) {
+    const auto read = [](const std::string& lines, const std::string& start = "# f\xFCr\r\n") {
+        return ClientProperties::parse(start + "security.protocol=SASL_SSL\n" + lines, "file", {})
             .value()
-            .text({"login:password", "sasl.password", "ssl.key.password"});
+            .text({"login:password", "sasl.password", "ssl.key.password", "login:keyTab"});
     };
-    EXPECT_EQ(password("sasl.jaas.config=a.B required password='\xFC';"), "\u00fc");
-    EXPECT_EQ(password("ssl.key.password=\xFC"), "\u00fc");
-    EXPECT_EQ(password("ssl.key.location=a\nssl.key.password=\u00fc"), "\u00fc");
-    EXPECT_EQ(password(R"(sasl.jaas.config=a.B required "password"="\\t\\101"; // password=it's)"),
+    EXPECT_EQ(read(R"(sasl.jaas.config=a.B required password='\u00fc';)"), "ü");
+    EXPECT_EQ(read("sasl.password=ü\nclient.id=K\xF6ln"), "ü");
+    EXPECT_EQ(read("sasl.jaas.config=a.B required keyTab='/ü'; // f\xFCr"), "/ü");
+    EXPECT_EQ(read("ssl.key.password=ü", "\xEF\xBB\xBF"), "ü");
+    EXPECT_EQ(read(R"(sasl.jaas.config=a.B required "password"="\\t\\101"; // password=it's)"),
               "\tA");
+}
+
+TEST(ClientProperties, RefuseAPasswordThatJavaAndLibrdkafkaReadDifferently) {
+    const std::map<std::string, std::string> cases{
+        {"sasl.jaas.config=a.B required username='u' password='Schl\xFCssel';",
+         "file:2: sasl.jaas.config: password: "},
+        {"sasl.jaas.config=a.B required username='u' password='Schlüssel';",
+         "file:2: sasl.jaas.config: password: "},
+        {"sasl.jaas.config=a.B required \\\n clientSecret='Schlüssel';",
+         "file:2: sasl.jaas.config: clientSecret: "},
+        {"ssl.key.password=Schl\xFCssel", "file:2: ssl.key.password: "},
+        {"ssl.key.location=a\nssl.key.password=Schlüssel", "file:3: ssl.key.password: "}};
+    for (const auto& [lines, start] : cases) {
+        const auto read =
+            ClientProperties::parse("security.protocol=SASL_SSL\n" + lines, "file", {});
+        ASSERT_FALSE(read) << lines;
+        EXPECT_THAT(
+            read.error().message,
+            ::testing::AllOf(::testing::StartsWith(start),
+                             ::testing::HasSubstr("Java (ISO-8859-1) and librdkafka (UTF-8)"),
+                             ::testing::HasSubstr("\\uXXXX")));
+        EXPECT_FALSE(read.error().message.contains("Schl"));
+    }
+}
+
+TEST(ClientProperties, AKeyThatDoesNotOpenPointsToABackslashInItsPassword) {
+    const auto error = [](const std::string& password) {
+        const auto read = ClientProperties::parse(
+            "security.protocol=SSL\nssl.key.pem=-----BEGIN ENCRYPTED PRIVATE "
+            "KEY-----\nssl.key.password=" +
+                password,
+            "file", {});
+        return make_client_tls(read.value(), TlsPeer::broker).error().message;
+    };
+    EXPECT_THAT(error("a\\b"), ::testing::HasSubstr("as an escape, and librdkafka does not"));
+    EXPECT_THAT(error("ab"), ::testing::EndsWith("ssl.key.password does not open"));
 }
 
 TEST(ClientProperties, GiveTheTokenEndpointItsOwnSettings) {
@@ -62,6 +99,7 @@ TEST(ClientProperties, ErrorsNameTheLineAndNoSecret) {
         {"security.protocol=TLS", "file:2: security.protocol: must be"},
         {"sasl.mechanism=AWS_MSK_IAM", "file:2: sasl.mechanism: must be"},
         {"sasl.login.class=a.B", "file:2: sasl.login.class: is not supported"},
+        {"sasl.password=s3cret\xFC", "file:2: sasl.password: is not UTF-8"},
         {"sasl.mechanism=PLAIN", "file: sasl.jaas.config: must have username"},
         {"\nsasl.jaas.config=a.B required password=\"s3cret;",
          "file:3: sasl.jaas.config: has a quote"}};

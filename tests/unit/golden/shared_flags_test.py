@@ -167,6 +167,23 @@ class SharedFlags(unittest.TestCase):
                 _, changes = run_line(f"{line} -y", scenario)
                 self.assertIs(changes[0][1].get("accept_irreversible"), member, line)
 
+    def test_no_command_takes_a_busy_coordinator_for_an_absent_one(self) -> None:
+        paths = ARGUMENTS.keys() - {"maintenance start", "maintenance end"}  # These wait for it.
+        for line, done, _ in self.for_each(paths, "", "busy"):
+            self.assertEqual(done.returncode, 3, line + done.stderr)
+            self.assertIn("is busy", done.stderr, line)
+            self.assertNotRegex(done.stdout + done.stderr, "not running|directly", line)
+
+    def test_a_ca_rotation_fails_without_the_file_for_truststores(self) -> None:
+        with tempfile.TemporaryDirectory() as name, StubCoordinator(pathlib.Path(name), "done") as stub:
+            (stub.folder / "pki/new-ca.crt").mkdir(parents=True)
+            (stub.folder / "pki/ca.crt").write_text(
+                "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n" * 2
+            )
+            done = stub.run(PROGRAM, ["certificates", "rotate", "--ca"])
+        self.assertEqual(done.returncode, 1, done.stdout + done.stderr)
+        self.assertIn("new-ca.crt", done.stderr)
+
     def test_a_user_stays_without_a_confirmation(self):
         done, _ = run_line("user delete billing -o json", "done", "no")
         self.assertEqual(json.loads(done.stdout)["error"]["code"], "NOT_CONFIRMED")

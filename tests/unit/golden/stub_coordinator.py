@@ -241,11 +241,13 @@ class StubCoordinator(http.server.HTTPServer):
         return 200, operation_of(self.request, "RUNNING")
 
     def answer(self, method, path, body):
+        if self.scenario == "busy":
+            return 503, {"error": {"code": "BUSY", "message": "too many connections", "details": {}}}
         operations = [operation_of(self.request, self.state)] if self.request else []
         spread = {"least": 0.9, "most": 1.1}
         reads = {
             "/healthz": {},
-            "/v1/health": {"verdict": "OK"},
+            "/v1/health": {"verdict": "OK", "coordinator_version": "99.0.0"},
             "/v1/operations": {"operations": operations},
             "/v1/document": {"text": self.document, "number": 2},
             "/v1/declarations": {"text": ""},

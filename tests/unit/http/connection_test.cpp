@@ -6,7 +6,6 @@
 #include <boost/asio/io_context.hpp>
 #include <stdexcept>
 
-#include "common/http/date.hpp"
 #include "tests/unit/http/memory_stream.hpp"
 
 namespace ballast::test {
@@ -249,9 +248,8 @@ TEST(Connection, EveryAnswerHasADate) {
         EXPECT_THAT(serve({get(target)})->written, HasSubstr("\r\nDate: ")) << target;
     }
     EXPECT_THAT(serve({get("/count")}, MemoryStream::End::silent)->written,
-                HasSubstr("\r\nDate: "));
-    const std::chrono::sys_seconds second(std::chrono::seconds(784'111'777));  // of RFC 9110
-    EXPECT_EQ(http::to_http_date(second), "Sun, 06 Nov 1994 08:49:37 GMT");
+                testing::ContainsRegex(
+                    "\r\nDate: [A-Z][a-z]{2}, [0-9]{2} [A-Z][a-z]{2} [0-9]{4} [0-9:]{8} GMT\r\n"));
 }
 
 // The Host header counts for nothing beside it.

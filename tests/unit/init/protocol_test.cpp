@@ -9,7 +9,7 @@ using testing::HasSubstr;
 
 std::vector<Message> all_messages() {
     return {Hello{},
-            Hello{.version = 1, .state = JvmState::running, .jvm = {42, 43}, .stopping = true},
+            Hello{.state = JvmState::running, .jvm = {42, 43}, .stopping = true},
             Hello{.version = 7,
                   .init_pid = 0xFFFFFFFF,
                   .state = JvmState::exited,
@@ -90,17 +90,16 @@ TEST(Protocol, BytesOnTheWireAreFixed) {
     EXPECT_EQ(encode(StopTaken{}), std::string("\0\0\0\1\x0c", 5));
     EXPECT_EQ(encode(ReplaceAgent{"/a"}), std::string("\0\0\0\x07\x0d\0\0\0\2/a", 11));
     EXPECT_EQ(encode(AgentUp{}), std::string("\0\0\0\1\x0e", 5));
-    constexpr std::size_t kHelloOf1 = 4U + 1 + 4 + 4 + 1 + 12 + 8 + 8 + 4 + 1;
-    EXPECT_EQ(encode(Hello{.version = 1}).size(), kHelloOf1);
-    EXPECT_EQ(encode(Hello{.replacement_failed = "x", .agent_path = "/a"}).size(),
-              kHelloOf1 + 4 + 1 + 4 + 2);
 }
 
-// An init is replaced only when its JVM stops, so a new agent meets old ones.
-TEST(Protocol, AHelloOfVersion1HasNothingOfVersion2) {
+// An init is replaced only when its JVM stops, so an agent can meet that of any release.
+TEST(Protocol, TheHelloOfVersion2StaysAccepted) {
     Decoder decoder;
-    decoder.feed(encode(Hello{.version = 1, .init_pid = 7, .agent_path = "/a"}));
-    EXPECT_EQ(decoder.next(), Message(Hello{.version = 1, .init_pid = 7}));
+    decoder.feed(frame(std::string("\0\0\0\0\2\0\0\0\7", 9) + std::string(34, '\0') +
+                       std::string("\0\0\0\1x\0\0\0\2/a", 11)));
+    EXPECT_EQ(
+        decoder.next(),
+        Message(Hello{.version = 2, .init_pid = 7, .replacement_failed = "x", .agent_path = "/a"}));
 }
 
 TEST(Protocol, AHelloOfALaterVersionMayBeLonger) {
@@ -144,8 +143,8 @@ TEST(Protocol, UnknownTypesAndValuesAreRefused) {
     auto hello = encode(Hello{});
     hello[4 + 1 + 8] = '\3';  // state
     EXPECT_NE(error_of(hello), "");
-    hello = encode(Hello{.version = 1});
-    hello.back() = '\2';  // stopping
+    hello = encode(Hello{});
+    hello[hello.size() - 9] = '\2';  // stopping
     EXPECT_NE(error_of(hello), "");
     auto log = encode(Log{1, "x"});
     for (const char stream : {'\0', '\3'}) {

@@ -126,20 +126,6 @@ TEST_F(InitClientTest, AReplacementIsOrderedFromAnInitThatCan) {
                                        init::Message(init::ReplaceAgent{"/opt/ballast-agent"})));
 }
 
-// It would take the order for nonsense and end the agent.
-TEST_F(InitClientTest, AnInitOfVersion1IsNotAskedForAReplacement) {
-    write(encode(init::Hello{.version = 1, .init_pid = 77}));
-    run_until([&] { return got_.size() == 1; });
-    client_->send(init::AgentUp{});
-    client_->send(init::ReplaceAgent{"/opt/ballast-agent"});
-    EXPECT_EQ(got_.size(), 1U) << "not before send() has returned";
-    client_->send(init::Leave{});
-    EXPECT_THAT(orders(1), ElementsAre(init::Message(init::Leave{})));
-    run_until([&] { return got_.size() == 2; });
-    EXPECT_THAT(std::get<init::Refused>(got_[1]).message,
-                testing::AllOf(HasSubstr("/opt/ballast-agent"), HasSubstr("ballast-init 77")));
-}
-
 TEST_F(InitClientTest, DrainTakesAllThatHasArrived) {
     std::string bytes = encode(init::Hello{});
     for (int i = 0; i < 100; ++i) {

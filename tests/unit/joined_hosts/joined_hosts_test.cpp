@@ -208,15 +208,14 @@ TEST_F(JoinedHosts, ARequestToUpdateExpiresAndGoesBackOnlyOnPurpose) {
     pull["report"] = to_json_value(HostReport{});
     const auto asked = [&] { return as_host("b")("assignment", pull).value()["update_to"]; };
     const auto run = home_.coordinator().run();
-    ASSERT_TRUE(make_folders(run) && write_file_durably(run / "update-to", "0.4.0"));
-    EXPECT_EQ(asked(), "") << "0.3.0 has left that file";
+    ASSERT_TRUE(make_folders(run));
+    EXPECT_EQ(asked(), "");
     Json::Value body;
     body["version"] = "0.1.9";
     EXPECT_THAT(error_of(call(request_update, body)), HasSubstr("/allow_downgrade"));
     body["allow_downgrade"] = true;
     ASSERT_EQ(error_of(call(request_update, body)), "");
     EXPECT_EQ(asked(), "0.1.9");
-    EXPECT_FALSE(is_present(run / "update-to"));
     body["at"] = to_rfc3339(SystemClock().wall() - std::chrono::minutes{6});
     ASSERT_TRUE(write_file_durably(run / "update-request.json", to_json(body)));
     EXPECT_EQ(asked(), "");

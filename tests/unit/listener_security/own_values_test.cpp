@@ -24,8 +24,7 @@ constexpr const char* kTwoAddresses =
 constexpr const char* kThreeAddresses =
     "brokers: [{id: 0, advertised: 'a:1'}, {id: 1, advertised: 'b:1'}, {id: 2, advertised: 'c:1'}]";
 
-coordinator::DocumentChange change_between(const std::string& from, const std::string& to,
-                                           bool are_agents_current = true) {
+coordinator::DocumentChange change_between(const std::string& from, const std::string& to) {
     coordinator::ClusterView view;
     for (const int id : {0, 1}) {
         auto& node = view.nodes.emplace_back();
@@ -33,9 +32,6 @@ coordinator::DocumentChange change_between(const std::string& from, const std::s
         node.role = Role::kafka;
         node.id = id;
         node.heard.emplace();
-        if (are_agents_current) {
-            node.symptoms = std::make_shared<agent_api::Symptoms>();
-        }
     }
     return coordinator::compare_documents(parsed(from), parsed(to), view);
 }
@@ -53,12 +49,11 @@ TEST(OwnCertificate, ChangesTheKeystoreAndNeverTheTruststore) {
     }
 }
 
-TEST(OwnCertificate, IsAnnouncedToTheOperatorAndKeptFromOldAgents) {
+TEST(OwnCertificate, IsAnnouncedToTheOperator) {
     const auto before = with_outside("tls: true, advertised: 'h{id}:1'");
     const auto after = with_outside("tls: true, advertised: 'h{id}:1', certificates: /public");
     EXPECT_THAT(change_between(before, after).warnings, ElementsAre(HasSubstr("truststores")));
     EXPECT_THAT(change_between(after, before).warnings, ElementsAre(HasSubstr("cluster's CA")));
-    EXPECT_THAT(change_between(before, after, false).refused.at(0).message, HasSubstr("too old"));
 }
 
 TEST(OwnValues, AreStoredAndReadAgain) {

@@ -13,18 +13,18 @@ using ::testing::HasSubstr;
 
 TEST(Node, KnowsWhatItWasStoppedForWhateverTheReasonSays) {
     const auto reason = agent_api::maintenance_reason("b");
-    NodeSimulation sim(NodeSimulation::stopped(reason));  // as 0.3.0 has stored it
+    NodeSimulation sim(NodeSimulation::stopped(reason));
     sim.node.on_no_jvm(NodeSimulation::kInit);
-    EXPECT_EQ(stop_purpose(sim.node.report()), "maintenance:b");
-    const auto purpose_after = [&](const char* purpose, const agent_api::NodeReport& report) {
-        Command stop{.id = "s", .verb = Verb::stop, .reason = reason};
-        set_stop_purpose(stop, purpose, report);
+    const auto purpose_after = [&](const std::optional<std::string>& purpose) {
+        const Command stop{.id = "s", .verb = Verb::stop, .reason = reason, .stopped_for = purpose};
         sim.node.record(agent_api::parse_command(to_json(stop)).value(), "ops");
+        EXPECT_EQ(sim.node.journal().intent.stopped_for, purpose.value_or(""))
+            << "the next agent must not take it from the reason";
         return stop_purpose(sim.node.report());
     };
-    EXPECT_EQ(purpose_after("", sim.node.report()), "");
-    EXPECT_EQ(purpose_after("maintenance:c", sim.node.report()), "maintenance:c");
-    EXPECT_EQ(purpose_after("", {}), "maintenance:b") << "as 0.3.0 sends it";
+    EXPECT_EQ(purpose_after(""), "");
+    EXPECT_EQ(purpose_after(std::nullopt), "");
+    EXPECT_EQ(purpose_after("maintenance:c"), "maintenance:c");
     sim.command(Verb::start);
     EXPECT_EQ(sim.node.report().stopped_for, "");
 }

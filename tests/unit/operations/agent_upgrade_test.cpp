@@ -67,6 +67,22 @@ TEST_F(Upgrade, EndsAtTheFirstAgentThatGoesBackAndIsInNobodysWay) {
     begin_upgrade({"kafka-2"});
 }
 
+TEST_F(Upgrade, TellsAnAgentThatRejectsTheBinaryFromARollback) {
+    cluster.nodes.at("kafka-0").rejects_binary = true;
+    begin_upgrade({"kafka-0", "kafka-1"});
+    ASSERT_TRUE(run());
+    EXPECT_EQ(last().code, "NODE_REFUSED");
+    EXPECT_EQ(upgraded(), 0);
+}
+
+// `ballast update` has just restarted the coordinator.
+TEST_F(Upgrade, DoesNotWaitForTheOrdersOfAnEarlierCoordinator) {
+    attention.quiet_from = cluster.now + seconds{1000};
+    begin_upgrade({"kafka-0"});
+    ASSERT_TRUE(run());
+    EXPECT_EQ(upgraded(), 1);
+}
+
 TEST_F(Upgrade, EndsWhenAnAgentDoesNotComeBack) {
     cluster.nodes.at("kafka-0").agent_starts_in = 1000;
     begin_upgrade({"kafka-0", "kafka-1"});

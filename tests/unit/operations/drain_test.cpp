@@ -230,10 +230,6 @@ TEST(OperationSubject, DependsOnTheGoalAndNotOnTheReason) {
     EXPECT_EQ(subject(R"("replicas": 4, "reason": "a")"),
               subject(R"("replicas": 4, "throttle": 1)"));
     EXPECT_NE(subject(R"("replicas": 4)"), subject(R"("replicas": 4, "purge": true)"));
-    const OperationRequest request{.reason = "new words", .subject = "heal kafka-1"};
-    EXPECT_TRUE(has_subject_of({.reason = "old words", .subject = "heal kafka-1"}, request));
-    EXPECT_FALSE(has_subject_of({.reason = "new words", .subject = "heal kafka-2"}, request));
-    EXPECT_TRUE(has_subject_of({.reason = "new words"}, request));
 }
 
 }  // namespace

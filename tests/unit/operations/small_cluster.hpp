@@ -42,6 +42,8 @@ class SmallCluster {
         std::shared_ptr<const agent_api::Symptoms> symptoms;
         bool deaf = false;                            // to them
         int agent_life = 1;                           // its number
+        std::int64_t agent_pid = 1;
+        bool rejects_binary = false;                  // Its agent stays.
         int agent_starts_in = 0;                      // seconds until the new one is heard
         bool agent_fails = false;                     // the new one, and the old one goes on
         std::map<std::string, std::string> upgrades;  // by the command's id: their sha256
@@ -86,6 +88,7 @@ class SmallCluster {
         for (const auto& [name, one] : nodes) {
             auto& seen = node(view, name);
             seen.epoch = one.epoch;
+            seen.agent_pid = one.agent_pid;
             seen.config_revision = one.revision;
             seen.document_refused = one.refuses_document ? "CONFIG_REFUSED: Invalid value" : "";
             if (canary_starts_in > 0) {
@@ -206,11 +209,15 @@ class SmallCluster {
             return fail(ErrorKind::unreachable, "no agent listens");
         }
         if (one.upgrades.try_emplace(order.command_id, order.agent.sha256).second) {
+            if (one.rejects_binary) {
+                return OrderState::accepted;
+            }
+            ++one.agent_pid;
             one.agent_starts_in = 2;
             one.agent_life += one.agent_fails ? 0 : 1;
             return OrderState::accepted;
         }
-        if (one.agent_fails) {
+        if (one.agent_fails || one.rejects_binary) {
             return fail(ErrorKind::refused, "the agent was not replaced: exit 7",
                         "NOT_CARRIED_OUT");
         }

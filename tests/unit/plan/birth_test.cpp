@@ -3,8 +3,6 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "common/agent_api/symptoms.hpp"
-
 namespace ballast::coordinator {
 namespace {
 
@@ -49,7 +47,6 @@ TEST(Birth, TheDirectoriesOfEveryBrokerCountOnEveryPlatform) {
                     view.own.deployment = platform;
                     view.nodes[0].role = role;
                     view.nodes[1].role = Role::kafka;
-                    view.nodes[1].symptoms = std::make_shared<agent_api::Symptoms>();
                     view.nodes[1].silence = broker ? "" : "connection refused";
                     const bool needs_broker =
                         role == Role::controller || platform == Deployment::kubernetes;

@@ -115,8 +115,7 @@ TEST(ControllerSwitch, IsRefusedWhereItCannotWork) {
         {[](auto& cluster, auto&) {
              cluster.kafka.listeners = {{.name = "controller2", .port = 9094}};
          },
-         "give listener controller2 another name"},
-        {[](auto&, auto& view) { view.nodes[1].symptoms.reset(); }, "agent of kafka-1 is too old"}};
+         "give listener controller2 another name"}};
     for (const auto& [edit, words] : cases) {
         auto from = kraft_cluster(false);
         auto view = with_both_ports_open();
@@ -224,7 +223,7 @@ TEST(ControllerSwitch, GivesEveryOpenListenerTheSettingsOfItsPair) {
     }
 }
 
-TEST(ControllerSwitch, WaitsForAgentsThatKeepTheListenersSettings) {
+TEST(ControllerSwitch, IsRefusedIfItClosesTheListenerOfTheRemoteLog) {
     auto view = with_both_ports_open();
     auto from = kraft_cluster(false);
     const auto refused = [&] {
@@ -232,10 +231,9 @@ TEST(ControllerSwitch, WaitsForAgentsThatKeepTheListenersSettings) {
         wanted.security.replication_tls = true;
         return compare_documents(from, at_rest(from, wanted), view).refused;
     };
-    view.nodes.back().shares_listener_settings = false;
     EXPECT_THAT(refused(), IsEmpty());
     from.kafka.config["listener.name.replication.max.connections"] = "7";
-    EXPECT_THAT(refused().at(0).message, HasSubstr("too old"));
+    EXPECT_THAT(refused(), IsEmpty());
     from.kafka.config["remote.log.metadata.manager.listener.name"] = "replication";
     EXPECT_THAT(refused().at(0).message, HasSubstr("closes the listener"));
 }

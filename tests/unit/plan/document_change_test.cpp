@@ -59,18 +59,6 @@ TEST(DocumentChange, SaysWhatCannotChangeAndTheWayThere) {
     }
 }
 
-TEST(DocumentChange, RefusesWhatAnOlderAgentWouldIgnore) {
-    auto view = cluster_of(2, 1, {});
-    view.nodes.front().reloads_settings = false;
-    for (const auto* to :
-         {"metrics: {web: /web.yml}", "logging: {format: json}", "kafka: {jvm: {home: /j}}"}) {
-        EXPECT_THAT(change("", to, view).refused.at(0).message,
-                    HasSubstr("agent of kafka-0 is too old"));
-    }
-    EXPECT_THAT(change("", "zookeeper: {jvm: {home: /j}}\nlogging: {level: WARN}", view).refused,
-                IsEmpty());
-}
-
 TEST(DocumentChange, AdvisesOnlyWhatThePlatformCanDo) {
     const std::string kraft = "kafka: {version: 4.0.2}\n";
     auto view = cluster_of(2, 0, {});

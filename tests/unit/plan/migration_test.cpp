@@ -94,12 +94,11 @@ TEST(Migration, ThatBeganWithoutPhasesGoesOnByWhatBrokersRunWith) {
 TEST(Migration, NamesWhatHoldsItUp) {
     EXPECT_THAT(Migrating(kPrepared).refused(MigrationGoal::kraft), IsEmpty());
     Migrating cluster(kPrepared, 7);
-    cluster.node("kafka-0").controllers.reset();
     cluster.document.kafka.config["inter.broker.protocol.version"] = "3.8";
     cluster.node("kafka-1").offline_log_dirs = 1;
     test::take_down(cluster.view, "kafka-2");
     EXPECT_THAT(cluster.refused(MigrationGoal::kraft),
-                ElementsAre("AGENT_TOO_OLD", "OLD_PROTOCOL", "BROKER_GONE", "LOG_DIR_OFFLINE",
+                ElementsAre("OLD_PROTOCOL", "BROKER_GONE", "LOG_DIR_OFFLINE",
                             "BROKER_DOWN"));
 }
 

@@ -150,6 +150,23 @@ TEST(StopAdvice, GetsTheConsentThatItNeeds) {
                                HasSubstr("`ballast node restart kafka-1 --force`")));
 }
 
+TEST(StopAdvice, BeginsWithWhatNoFlagShouldOverride) {
+    const std::string advice = "run `ballast node restart kafka-1`";
+    auto view = combined_cluster();
+    auto& broker = node(view, "kafka-1");
+    give_symptom(broker, {.code = "LOG_DIR_OFFLINE", .severity = agent_api::kWarning, .next_step = advice});
+    const auto advice_during = [&](const PlannedRestarts& planned) {
+        const auto findings = judge(view, planned).findings;
+        const auto found = std::ranges::find(findings, "LOG_DIR_OFFLINE", &Finding::code);
+        return found == findings.end() ? "" : found->next_step;
+    };
+    EXPECT_EQ(advice_during({.operation = "drain-2"}), advice);
+    EXPECT_EQ(advice_during({.operation = "roll-3", .ends_jvms = true}),
+              "first run `ballast operations pause roll-3 --wait`; " + advice);
+    broker.on_hold = true;
+    EXPECT_EQ(advice_during({}), "end the hold with `ballast node release kafka-1`; " + advice);
+}
+
 TEST(StopAdvice, ForAHungDiskNeedsNoConsent) {
     auto view = combined_cluster();
     hang_disk(node(view, "kafka-2"));

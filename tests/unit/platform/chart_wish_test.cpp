@@ -10,6 +10,7 @@
 #include <deque>
 #include "common/base/text.hpp"
 #include "coordinator/plan/stray_rules.hpp"
+#include "coordinator/platform/kubernetes/chart_declarations.hpp"
 #include "tests/unit/plan/clusters.hpp"
 
 namespace ballast::coordinator {
@@ -86,14 +87,21 @@ TEST(ChartWish, IsRetriedIfANewCoordinatorDidNotKnowTheClusterYet) {
     }
 }
 
+// Only a refused change holds the pods back from an image with another Kafka version.
+TEST(ChartWish, IsRefusedWhileAnAgentIsTooOld) {
+    const auto notice = judge_wish(fail(ErrorKind::refused, "roll first", "VERSION_TOO_OLD"),
+                                   "kafka.version", kNow, ChartConsent({}, OperationBook(), OperationKind::apply, ""));
+    ASSERT_TRUE(notice);
+    EXPECT_EQ(notice->outlook, Notice::Outlook::refused);
+}
+
 TEST(ChartWish, ThatIsRefusedSaysWhatWouldDoIt) {
     for (const auto& [code, consent] : {std::pair{"MAY_LOSE_RECORDS", "[loss@"},
                                         {"LESS_SECURITY", "[less-security@"},
                                         {"BLOCKS_WRITES", "[unavailable@"},
                                         {"CLIENT_ERRORS", "[client-errors@"},
                                         {"IRREVERSIBLE", "[irreversible@"}}) {
-        EXPECT_THAT(said(fail(ErrorKind::refused, "harm; set /accept to true", code)),
-                    AllOf(HasSubstr(consent), ::testing::Not(HasSubstr("/accept"))));
+        EXPECT_THAT(said(fail(ErrorKind::refused, "harm", code)), HasSubstr(consent));
     }
     const auto if_not_safe = [](const ClusterView& view) {
         return said(with_downtime_code(fail(ErrorKind::refused, "", "NOT_SAFE"), view));
@@ -214,7 +222,13 @@ TEST_F(ChartCodes, AreAskedForTogetherAndBeforeTheWindow) {
     EXPECT_TRUE(is_refused());
     follow_advice();
     EXPECT_EQ(origin_.codes.size(), 2U);
-    EXPECT_EQ(look().value().outlook, Notice::Outlook::scheduled);
+    const std::vector notices{look().value()};
+    EXPECT_EQ(notices.front().outlook, Notice::Outlook::scheduled);
+    const OperationBook book(journal_);
+    EXPECT_TRUE(is_chart_accepted(notices, {}, wanted_, view_, origin_, book))
+        << "a revocation in the same values must not wait for the window";
+    origin_.codes.pop_back();
+    EXPECT_FALSE(is_chart_accepted(notices, {}, wanted_, view_, origin_, book));
 }
 
 TEST_F(ChartCodes, LetAChangeGoOnThatClientErrorsHaveHalted) {

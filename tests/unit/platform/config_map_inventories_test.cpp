@@ -5,6 +5,7 @@
 #include <gmock/gmock.h>
 
 #include "common/base/files.hpp"
+#include "coordinator/platform/kubernetes/config_map_migration.hpp"
 #include "coordinator/platform/kubernetes/former_super_users.hpp"
 #include "coordinator/platform/kubernetes/pod_keeper.hpp"
 #include "coordinator/platform/local/local_platform.hpp"
@@ -69,6 +70,7 @@ TEST(ConfigMapInventories, HaveTheRecordWhereTheLastReleaseWroteIt) {
         read_file(std::filesystem::path(BALLAST_REVOKED) / kDeclarationsRecord).value();
     ASSERT_TRUE(run_here(
         api.ask({.verb = KubernetesVerb::create, .resource = kConfigMaps, .body = object})));
+    ASSERT_TRUE(migrate_config_maps(api, "demo"));
     const auto text = read_config_map_record(api, "demo", Record::applied_declarations).value();
     const auto record = parse_applied_record(text).value();
     EXPECT_EQ(record.removed.size(), 2U);

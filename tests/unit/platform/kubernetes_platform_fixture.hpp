@@ -38,11 +38,11 @@ class KubernetesPlatformTest : public ::testing::Test {
     Result<Operation> begun_ = fail(ErrorKind::refused, "no", "NOT_WHILE_IT_RUNS");
     ClusterView view_;
     OperationBook book_;
-    std::string checksum_;
 
     void SetUp() override {
         write("cluster.yaml", kDocument);
         write("nodes.json", kNodes);
+        server_.put("pods/demo-coordinator", Json::objectValue);
     }
     // In the coordinator's pod, and in the ConfigMap that is mounted there.
     void write(const char* name, const std::string& text) {
@@ -56,7 +56,8 @@ class KubernetesPlatformTest : public ::testing::Test {
                                          .files = root_.path(),
                                          .api = server_.place(),
                                          .rack_label = rack_label_,
-                                         .checksum = checksum_});
+                                         .checksum = "1",
+                                         .pod = "demo-coordinator"});
     }
     Result<void> prepare() const { return platform()->prepare(); }
     // As the chart writes it.

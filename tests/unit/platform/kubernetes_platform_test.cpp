@@ -236,7 +236,6 @@ TEST_F(KubernetesPlatformTest, MakesAPodAnewThatNeverRan) {
 }
 
 TEST_F(KubernetesPlatformTest, ClosesTheBudgetOfARoleThatItKnowsNothingOf) {
-    checksum_ = "1";
     be_born();
     Json::Value budget;
     budget["spec"]["maxUnavailable"] = 1;

@@ -3,6 +3,7 @@
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
 #include "common/net/run_here.hpp"
+#include "coordinator/platform/kubernetes/config_map_migration.hpp"
 #include "coordinator/platform/kubernetes/field_owners.hpp"
 #include "coordinator/platform/kubernetes/kept_objects.hpp"
 #include "coordinator/platform/kubernetes/release_status.hpp"
@@ -86,7 +87,7 @@ TEST_F(ReleaseObjects, ZooKeeperIsLeftToHelmOnceTheMigrationIsFinalized) {
 
 TEST_F(ReleaseObjects, ArgoCdIsToldNotToPruneTheStateOfAnEarlierRelease) {
     server_.put("secrets/demo-ca", {});
-    ASSERT_TRUE(run_here(protect_state(server_.api(), "demo")));
+    ASSERT_TRUE(migrate_config_maps(server_.api(), "demo"));
     EXPECT_THAT(server_.object("secrets/demo-ca").toStyledString(), HasSubstr("Prune=false"));
 }
 

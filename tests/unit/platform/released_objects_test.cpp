@@ -11,7 +11,10 @@
 #include "coordinator/platform/kubernetes/cluster_secrets.hpp"
 #include "coordinator/platform/kubernetes/config_map_inventories.hpp"
 #include "coordinator/platform/kubernetes/config_map_journal.hpp"
+#include "coordinator/platform/kubernetes/config_map_migration.hpp"
 #include "coordinator/platform/kubernetes/new_objects.hpp"
+#include "coordinator/platform/kubernetes/pod_keeper.hpp"
+#include "coordinator/state/declarations_file.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 #include "tests/unit/platform/fake_kubernetes.hpp"
 
@@ -79,6 +82,72 @@ TEST_F(ReleasedObjects, TheJournalExportAndDeclarationsAreRead) {
     EXPECT_EQ(exported.value().topics.at("orders").partitions, 3);
     const auto applied = read_config_map_record(api, "demo", Record::applied_declarations);
     EXPECT_TRUE(parse_applied_record(applied.value()).value().objects.topics.contains("orders"));
+}
+
+TEST_F(ReleasedObjects, TheMigrationLeavesTheirDataAlone) {
+    std::map<std::string, Json::Value> before;
+    for (const auto* const name : {"demo-born", "demo-operations", "demo-inventories"}) {
+        before[name] = put("configmaps", name)["data"];
+    }
+    ASSERT_TRUE(migrate_config_maps(server_.api(), "demo"));
+    for (const auto& [name, data] : before) {
+        EXPECT_EQ(server_.object("configmaps/" + name)["data"], data) << name;
+    }
+}
+
+// The same objects get what still earlier releases left: no annotations, readable secrets, and the
+// record of 0.2.0.
+TEST_F(ReleasedObjects, TheMigrationCompletesAfterACrashAtEachWrite) {
+    const std::string secret = "config: {my.password: hunter2}";
+    const auto put_earlier = [&](const std::string& name, const char* key,
+                                 const std::function<std::string(std::string)>& edit) {
+        auto object = put("configmaps", name);
+        object["metadata"].removeMember("annotations");
+        object["data"][key] = edit(object["data"][key].asString());
+        server_.put("configmaps/" + name, object);
+    };
+    int writes = 0;
+    for (bool has_crashed = true; has_crashed; ++writes) {
+        put("secrets", "demo-nodes");
+        put_earlier("demo-born", "cluster.yaml", [&](std::string text) {
+            return text.replace(text.find("config: {}"), 10, secret);
+        });
+        put_earlier("demo-operations", "operation-2", [&](const std::string& text) {
+            auto operation = parse_json(text).value();
+            operation["document"]["revision"] = operation["document"]["before"] = "abc";
+            operation["document"]["text"] =
+                "apiVersion: ballast/v1\nname: demo\nkafka: {" + secret + "}\n";
+            return to_json(operation);
+        });
+        put_earlier("demo-inventories", "applied-declarations", [](const std::string& /*text*/) {
+            return read_file(std::filesystem::path(BALLAST_REVOKED) / kDeclarationsRecord).value();
+        });
+        std::atomic<int> left = writes;
+        server_.before = [&](const std::string& call) {
+            return call.starts_with("patch ") && left-- <= 0
+                       ? std::optional(ballast::test::FakeKubernetes::status(500, "Down", "down"))
+                       : std::nullopt;
+        };
+        const auto api = server_.api();
+        has_crashed = !migrate_config_maps(api, "demo");
+        left = 100;
+        ASSERT_TRUE(migrate_config_maps(api, "demo")) << writes;
+        server_.before = nullptr;
+
+        for (const auto& id : server_.ids("configmaps")) {
+            const auto object = server_.object(id).toStyledString();
+            EXPECT_THAT(object, testing::Not(testing::HasSubstr("hunter2"))) << id;
+            EXPECT_THAT(object, testing::HasSubstr("Prune=false")) << id;
+        }
+        auto mark = run_here(fetch_mark(api, "demo")).value().value();
+        EXPECT_EQ(mark.files.document.kafka.config["my.password"], "hunter2");
+        std::atomic<bool> is_replaced = false;
+        const auto kept = make_config_map_journal(api, "demo", is_replaced)->load().value();
+        EXPECT_THAT(kept.operations.at(1).work.document.text, testing::HasSubstr("hunter2"));
+        const auto text = read_config_map_record(api, "demo", Record::applied_declarations).value();
+        EXPECT_EQ(record_text(parse_applied_record(text).value()), text);
+    }
+    EXPECT_GT(writes, 6);
 }
 
 TEST_F(ReleasedObjects, TheSecretsKeepTheCaAndThePasswords) {

@@ -4,6 +4,7 @@
 #include "common/base/json.hpp"
 #include "common/document/members.hpp"
 #include "common/kafka/canary_topic_name.hpp"
+#include "coordinator/operations/incomplete.hpp"
 #include "coordinator/operations/operation_json.hpp"
 #include "coordinator/plan/migration.hpp"
 #include "coordinator/reconcile/member_goals.hpp"
@@ -254,6 +255,32 @@ TEST_F(ScaleStages, AControllerScaleOutIsIncompleteIfTheRestartIsRefused) {
                 ::testing::ContainsRegex("ballast roll.*orders-0 has one replica"));
 }
 
+TEST_F(ScaleStages, AScaleOutIsIncompleteIfItsRebalanceIs) {
+    ASSERT_TRUE(begin_scale(Goal{.replicas = 4, .replicas_before = 3, .joining = {"kafka-3"}}));
+    run_until("rebalance");
+    start_child();
+    ASSERT_NE(book.worker(), nullptr);
+    complete_except(*book.find_to_change(book.worker()->id), {}, "skipped 2 partitions");
+    run_until();
+    EXPECT_EQ(operation().code, kIncomplete);
+    EXPECT_THAT(operation().message, HasSubstr("skipped 2 partitions"));
+}
+
+TEST_F(ScaleStages, AScaleInIsIncompleteIfAControllerStaysRegistered) {
+    view = quorum_of(4, 5, kOrders, true);
+    view.kafka.quorum.voters.resize(3);
+    document.zookeeper.replicas = 0;
+    document.controllers.replicas = 5;
+    ASSERT_TRUE(begin_scale(
+        scale_goal({.role = Role::controller, .replicas = 3}, document, view, instances).value()));
+    run_until("unregister");
+    note_outcome(memory, step().value(), ActionReport{.items = {"it is still registered"}},
+                 view.now);
+    run_until();
+    EXPECT_EQ(operation().code, kIncomplete);
+    EXPECT_THAT(operation().message, HasSubstr("it is still registered"));
+}
+
 TEST_F(ScaleStages, ANewBrokerThatNeverServesHaltsTheOperation) {
     ASSERT_TRUE(begin_scale(5));
     EXPECT_THAT(run_until(), ElementsAre(kSetMembers, kEnsureNodes));
@@ -343,9 +370,6 @@ class PoolMove : public ScaleStages {
   protected:
     PoolMove() {
         instances.control = NodeControl::chart;
-        for (auto& one : view.nodes) {
-            one.knows_pools = true;
-        }
     }
 
     Result<Goal> move_to(int brokers) const {
@@ -416,10 +440,8 @@ TEST_F(PoolMove, IgnoresTheReplicasOfTheCanary) {
     EXPECT_TRUE(move_to(2));
 }
 
-TEST_F(PoolMove, IsRefusedWithTooFewBrokersAnOldAgentOrOutsideKubernetes) {
+TEST_F(PoolMove, IsRefusedWithTooFewBrokersOrOutsideKubernetes) {
     EXPECT_THAT(move_to(1).error().message, HasSubstr("orders-0 has 2 replicas"));
-    node(view, "zookeeper-1").knows_pools = false;
-    EXPECT_THAT(move_to(2).error().message, HasSubstr("zookeeper-1 is too old"));
     instances = {};
     EXPECT_THAT(move_to(2).error().message, HasSubstr("only to brokers in Kubernetes"));
 }

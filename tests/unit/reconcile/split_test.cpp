@@ -24,7 +24,6 @@ class Split : public ::testing::Test {
         view = quorum_of(4, voters, topics);
         for (auto& one : view.nodes) {
             one.controllers = "";
-            one.knows_pools = true;
         }
     }
 
@@ -66,9 +65,7 @@ TEST_F(Split, TheOnlyVoterCanRestartOnceThreeHaveJoinedIt) {
     EXPECT_THAT(ask_for(1), HasSubstr("--allow-unavailable"));
 }
 
-TEST_F(Split, IsRefusedWithAnOldAgentAVoterDownOrHostBundles) {
-    node(view, "kafka-3").knows_pools = false;
-    EXPECT_THAT(ask_for(3), HasSubstr("kafka-3 is too old"));
+TEST_F(Split, IsRefusedWithAVoterDownOrHostBundles) {
     view.kafka.quorum.voters.back().follows = false;
     EXPECT_THAT(ask_for(3, true), HasSubstr("kafka-2 is not serving"));
     instances.control = NodeControl::bundles;

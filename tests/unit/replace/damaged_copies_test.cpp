@@ -88,7 +88,7 @@ TEST_F(DamagedCopy, TheBrokerDoesNotStopIfItWouldKeepItsCopy) {
     EXPECT_EQ(operation().code, kCopyNeeded);
 }
 
-TEST_F(DamagedCopy, WouldStayBelowTheMinimumIsrWithoutAQuorumOrWithAnOldAgent) {
+TEST_F(DamagedCopy, WouldStayBelowTheMinimumIsrOrWithoutAQuorum) {
     Goal goal{.nodes = {"kafka-0"}};
     goal.partition = "orders-0";
     const auto why = [&](int voters, std::int16_t min_isr, std::size_t in_sync, bool has_eligible) {
@@ -102,11 +102,6 @@ TEST_F(DamagedCopy, WouldStayBelowTheMinimumIsrWithoutAQuorumOrWithAnOldAgent) {
                 HasSubstr("Run `ballast topic alter orders --config min.insync.replicas=2`"));
     EXPECT_THAT(why(3, 2, 1, true), HasSubstr("Bring the other replicas back in sync"));
     EXPECT_THAT(why(1, 2, 2, false), HasSubstr("`ballast rebalance --leave kafka-0`"));
-    set_isr({0, 1, 2});
-    test::node(view, "kafka-0").clears_checkpoints = false;
-    EXPECT_THAT(
-        why_copy_would_stay(view, goal, find_replaced_replica(goal, view).value(), 2, false),
-        HasSubstr("too old"));
 }
 
 TEST_F(DamagedCopy, NothingChangesIfTheSoundCopyHasFallenOutOfSync) {

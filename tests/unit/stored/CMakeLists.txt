@@ -1,4 +1,4 @@
-ballast_test(stored_test SOURCES drained_test.cpp healing_test.cpp joined_test.cpp maintained_test.cpp
+ballast_test(stored_test SOURCES directory_migration_test.cpp drained_test.cpp healing_test.cpp joined_test.cpp maintained_test.cpp
     migrating_test.cpp mirrored_test.cpp owned_test.cpp pooled_test.cpp records_test.cpp repairing_test.cpp
     splitting_test.cpp stored_test.cpp switched_test.cpp
   DEPS ballast_agent_events ballast_agent_preparation ballast_cli ballast_coordinator_api
@@ -7,6 +7,7 @@ ballast_test(stored_test SOURCES drained_test.cpp healing_test.cpp joined_test.c
     ballast_platform_kubernetes)
 target_compile_definitions(stored_test
   PRIVATE BALLAST_RELEASED="${CMAKE_CURRENT_SOURCE_DIR}/released"
+    BALLAST_STORED="${CMAKE_CURRENT_SOURCE_DIR}"
     BALLAST_MIGRATING="${CMAKE_CURRENT_SOURCE_DIR}/migrating"
     BALLAST_CHARTED="${CMAKE_CURRENT_SOURCE_DIR}/charted"
     BALLAST_JOINED="${CMAKE_CURRENT_SOURCE_DIR}/joined"

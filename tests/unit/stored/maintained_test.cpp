@@ -84,10 +84,7 @@ TEST_F(StoredMaintenance, TheMaintenanceStillHoldsItsHost) {
     EXPECT_EQ(drained_brokers(book).size(), 1U);
     const auto intent = agent::load_journal(folder_.node("kafka-2").journal()).value().intent;
     EXPECT_FALSE(intent.run);
-    EXPECT_EQ(
-        agent_api::stop_purpose(
-            {.reason = intent.reason, .intent = "stopped", .stopped_for = intent.stopped_for}),
-        agent_api::for_maintenance("c"));
+    EXPECT_EQ(intent.stopped_for, agent_api::for_maintenance("c"));
 }
 
 }  // namespace

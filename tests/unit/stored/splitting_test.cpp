@@ -11,6 +11,7 @@
 #include "coordinator/reconcile/reconcile.hpp"
 #include "coordinator/state/backup_file.hpp"
 #include "coordinator/state/declarations_file.hpp"
+#include "coordinator/state/directory_migration.hpp"
 #include "coordinator/state/revisions.hpp"
 #include "coordinator/store/sqlite_journal.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
@@ -59,8 +60,8 @@ TEST(StoredSplit, TheJournalAndANodeHaveTheSameDrain) {
 
 TEST(StoredSplit, TheOverridesAndTheRevocationAreKept) {
     EXPECT_EQ(read_declarations(kSplitting).value().topics.size(), 24U);
-    const auto record =
-        parse_applied_record(read_file(kSplitting.root / kDeclarationsRecord).value()).value();
+    const auto stored = read_file(kSplitting.root / kDeclarationsRecord).value();
+    const auto record = parse_applied_record(migrated_record(stored).value()).value();
     EXPECT_EQ(record.overrides.at("topics/topic-1/retention.ms").value, "3600000");
     EXPECT_THAT(record.overrides.at(record.removed.at(0)).description,
                 testing::HasSubstr("topic-3 from any host\" is removed"));
