@@ -3,12 +3,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <boost/asio/steady_timer.hpp>
-#include <boost/asio/this_coro.hpp>
-#include <boost/asio/use_awaitable.hpp>
 #include <utility>
 
 #include "common/kafka/list_offsets.hpp"
+#include "common/net/pause.hpp"
 #include "coordinator/agents/broker_channel.hpp"
 #include "coordinator/agents/concurrent_calls.hpp"
 #include "coordinator/agents/replica_moves.hpp"
@@ -79,7 +77,6 @@ boost::asio::awaitable<void> await_new_leaders(BrokerQuestions brokers, Step::As
         return awaits_leader(one) && elected.contains({one.topic, one.partition});
     };
     const kafka::CallLimit limit{.time = brokers.limit};
-    boost::asio::steady_timer pause(co_await boost::asio::this_coro::executor);
     for (const auto& [broker, topics] : leaders) {
         auto* const agent = serving_agent(brokers, broker);
         if (elected.empty() || agent == nullptr || !has_time()) {
@@ -94,8 +91,7 @@ boost::asio::awaitable<void> await_new_leaders(BrokerQuestions brokers, Step::As
             if (!offsets || std::ranges::none_of(*offsets, is_pending)) {
                 break;
             }
-            pause.expires_after(std::chrono::milliseconds{100});
-            co_await pause.async_wait(boost::asio::use_awaitable);
+            co_await async_pause(std::chrono::milliseconds{100});
         }
     }
 }

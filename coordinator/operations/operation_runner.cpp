@@ -6,8 +6,6 @@
 #include <boost/asio/bind_cancellation_slot.hpp>
 #include <boost/asio/cancellation_signal.hpp>
 #include <boost/asio/co_spawn.hpp>
-#include <boost/asio/steady_timer.hpp>
-#include <boost/asio/use_awaitable.hpp>
 #include <deque>
 #include <exception>
 #include <optional>
@@ -15,6 +13,7 @@
 #include <utility>
 
 #include "common/net/blocking.hpp"
+#include "common/net/pause.hpp"
 #include "coordinator/operations/aftercare.hpp"
 #include "coordinator/operations/drain_keeper.hpp"
 #include "coordinator/operations/give_order.hpp"
@@ -160,16 +159,11 @@ struct OperationRunner::State {
     // One change at a time, and no step until the journal has it; also when its sender is gone.
     net::awaitable<std::shared_ptr<void>> begin_change() {
         while (changing) {
-            co_await pause(times.step);
+            co_await async_pause(times.step);
         }
         co_await net::this_coro::reset_cancellation_state(net::disable_cancellation());
         changing = true;
         co_return std::shared_ptr<void>(nullptr, [this](void*) { changing = false; });
-    }
-
-    net::awaitable<void> pause(std::chrono::milliseconds time) {
-        net::steady_timer timer(parts.executor, time);
-        co_await timer.async_wait(net::use_awaitable);
     }
 
     // Looks again and again until that is known, or `most` has passed.
@@ -178,7 +172,7 @@ struct OperationRunner::State {
         const auto ends = parts.clock.steady() + most;
         while (!is_known() && parts.clock.steady() < ends) {
             co_await parts.catch_up();
-            co_await pause(times.step);
+            co_await async_pause(times.step);
         }
     }
 
@@ -326,7 +320,7 @@ struct OperationRunner::State {
         if (epoch == 0) {
             if (const auto charged = co_await take_charge(); !charged) {
                 step.waits = {journal_not_written(charged.error())};
-                co_await pause(std::chrono::seconds{1});
+                co_await async_pause(std::chrono::seconds{1});
                 co_return;
             }
         }
@@ -352,7 +346,7 @@ struct OperationRunner::State {
     net::awaitable<void> copy_drains() {
         while (!stopped) {
             co_await drains.exchange_records();
-            co_await pause(times.step);
+            co_await async_pause(times.step);
         }
     }
 
@@ -372,7 +366,7 @@ struct OperationRunner::State {
             const auto spent = std::chrono::floor<std::chrono::milliseconds>(
                 std::exchange(has_waited, false) ? parts.clock.steady() - began
                                                  : SteadyTime::duration{});
-            co_await pause(times.step - std::min(spent, times.step));
+            co_await async_pause(times.step - std::min(spent, times.step));
         }
     }
 };

@@ -1,14 +1,12 @@
 #include "coordinator/reconcile/reconciler.hpp"
 
 #include <algorithm>
-#include <boost/asio/steady_timer.hpp>
-#include <boost/asio/this_coro.hpp>
 #include <map>
 #include <utility>
 
 #include "common/base/text.hpp"
 #include "common/cluster/roles.hpp"
-#include "common/net/await.hpp"
+#include "common/net/pause.hpp"
 #include "coordinator/operations/drained_brokers.hpp"
 #include "coordinator/operations/outdated.hpp"
 #include "coordinator/plan/stray_rules.hpp"
@@ -222,11 +220,9 @@ net::awaitable<void> run_reconciler(GateParts& parts,
                                     std::function<net::awaitable<void>()> refresh_notices) {
     using namespace std::chrono_literals;
     Reconciler reconciler(parts, std::move(refresh_notices));
-    net::steady_timer pause(co_await net::this_coro::executor);
     for (;;) {
         const bool advanced = co_await reconciler.step_all();
-        pause.expires_after(advanced ? 50ms : 250ms);
-        (void)co_await pause.async_wait(kAwait);
+        co_await async_pause(advanced ? 50ms : 250ms);
     }
 }
 

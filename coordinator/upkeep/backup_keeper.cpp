@@ -1,10 +1,9 @@
 #include "coordinator/upkeep/backup_keeper.hpp"
 
 #include <json/value.h>
-#include <boost/asio/steady_timer.hpp>
 #include "common/base/json.hpp"
-#include "common/net/await.hpp"
 #include "common/net/blocking.hpp"
+#include "common/net/pause.hpp"
 #include "coordinator/admin/admin_cluster.hpp"
 #include "coordinator/pki/certificates.hpp"
 #include "coordinator/plan/generations.hpp"
@@ -128,7 +127,6 @@ std::string BackupKeeper::lasting_defect(WallTime now) const {
 
 net::awaitable<void> keep_backups(BackupParts parts) {
     using namespace std::chrono_literals;
-    net::steady_timer pause(co_await net::this_coro::executor);
     auto& views = parts.upkeep.views;
     BackupKeeper keeper(parts.folder, views.view().cluster);
     std::string unfinished;
@@ -157,8 +155,7 @@ net::awaitable<void> keep_backups(BackupParts parts) {
                                .degrades = true});
         }
         parts.upkeep.set_notices(std::move(notices));
-        pause.expires_after(done ? 5s : 30s);
-        (void)co_await pause.async_wait(kAwait);
+        co_await async_pause(done ? 5s : 30s);
     }
 }
 

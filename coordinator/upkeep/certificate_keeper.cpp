@@ -1,8 +1,7 @@
 #include "coordinator/upkeep/certificate_keeper.hpp"
 
-#include <boost/asio/steady_timer.hpp>
 #include "common/cluster/replication_password.hpp"
-#include "common/net/await.hpp"
+#include "common/net/pause.hpp"
 #include "coordinator/admin/certificates/rotation.hpp"
 #include "coordinator/pki/certificate_look.hpp"
 #include "coordinator/plan/generations.hpp"
@@ -53,7 +52,6 @@ OwnCertificate review_own_certificate(const AdminCluster& cluster, WallTime now)
 }
 
 boost::asio::awaitable<void> keep_own_certificate(UpkeepParts parts, Administer administer) {
-    boost::asio::steady_timer pause(co_await boost::asio::this_coro::executor);
     for (;;) {
         OwnCertificate own;
         if (check_not_replaced(parts.views.view())) {
@@ -64,8 +62,7 @@ boost::asio::awaitable<void> keep_own_certificate(UpkeepParts parts, Administer 
         }
         parts.views.own().certificate_expires = own.expires;
         parts.set_notices(std::move(own.notices));
-        pause.expires_after(std::chrono::seconds{5});
-        (void)co_await pause.async_wait(kAwait);
+        co_await async_pause(std::chrono::seconds{5});
     }
 }
 

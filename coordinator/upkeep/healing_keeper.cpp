@@ -1,11 +1,8 @@
 #include "coordinator/upkeep/healing_keeper.hpp"
 
-#include <boost/asio/as_tuple.hpp>
-#include <boost/asio/steady_timer.hpp>
-#include <boost/asio/this_coro.hpp>
-#include <boost/asio/use_awaitable.hpp>
 #include "common/base/units.hpp"
 #include "common/net/blocking.hpp"
+#include "common/net/pause.hpp"
 #include "coordinator/plan/generations.hpp"
 #include "coordinator/upkeep/healing.hpp"
 
@@ -15,7 +12,6 @@ boost::asio::awaitable<void> keep_healing(HealingParts parts) {
     constexpr std::chrono::seconds kHealingPeriod{2};
     constexpr std::chrono::seconds kAfterRefusal{60};
     const auto& upkeep = parts.upkeep;
-    boost::asio::steady_timer pause(co_await boost::asio::this_coro::executor);
     HealingWatch watch;
     SteadyTime next_attempt{};
     std::string refusal;
@@ -39,8 +35,7 @@ boost::asio::awaitable<void> keep_healing(HealingParts parts) {
             step.notices.back().message += refusal;
         }
         upkeep.set_notices(std::move(step.notices));
-        pause.expires_after(kHealingPeriod);
-        (void)co_await pause.async_wait(boost::asio::as_tuple(boost::asio::use_awaitable));
+        co_await async_pause(kHealingPeriod);
     }
 }
 

@@ -3,13 +3,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <boost/asio/steady_timer.hpp>
-#include <boost/asio/this_coro.hpp>
 #include <utility>
 
 #include "common/kafka/broker_registrations.hpp"
-#include "common/net/await.hpp"
 #include "common/net/blocking.hpp"
+#include "common/net/pause.hpp"
 #include "coordinator/agents/broker_channel.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/generations.hpp"
@@ -101,11 +99,9 @@ class Registrations {
 net::awaitable<void> keep_registrations(UpkeepParts parts) {
     using namespace std::chrono_literals;
     Registrations registrations(parts);
-    net::steady_timer pause(co_await net::this_coro::executor);
     std::string refusal;
     for (auto next = 3s;; next = registrations.has_candidates() ? 3s : 10s) {
-        pause.expires_after(next);
-        (void)co_await pause.async_wait(kAwait);
+        co_await async_pause(next);
         const auto document = co_await run_blocking(
             parts.disk, [&place = parts.platform] { return place.document(); });
         const auto& view = parts.views.view();

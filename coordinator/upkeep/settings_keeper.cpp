@@ -3,16 +3,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <boost/asio/steady_timer.hpp>
-#include <boost/asio/this_coro.hpp>
 #include <iterator>
 #include <ranges>
 #include <set>
 
 #include <json/value.h>
 #include "common/base/json.hpp"
-#include "common/net/await.hpp"
 #include "common/net/blocking.hpp"
+#include "common/net/pause.hpp"
 #include "coordinator/agents/broker_settings.hpp"
 #include "coordinator/agents/min_isr_cache.hpp"
 #include "coordinator/agents/setting_rules.hpp"
@@ -34,11 +32,6 @@ namespace {
 
 constexpr std::chrono::seconds kSettingsAnswer{3};
 constexpr std::chrono::milliseconds kSettingsTick{200};
-
-net::awaitable<void> pause_one_tick() {
-    net::steady_timer timer(co_await net::this_coro::executor, kSettingsTick);
-    (void)co_await timer.async_wait(kAwait);
-}
 
 bool serves_now(const ClusterView& view, const NodeView& node) {
     return is_fresh(view, node.heard) && node.state == node_state::kServing;
@@ -105,7 +98,7 @@ net::awaitable<void> SettingsKeeper::run() {
     std::string seen;
     SteadyTime due{};
     for (int unsettled = 0;;) {
-        co_await pause_one_tick();
+        co_await async_pause(kSettingsTick);
         const auto asked = asked_;
         const auto now = trigger();
         if (now == seen && asked == answered_ && parts_.clock.steady() < due) {
@@ -137,7 +130,7 @@ net::awaitable<void> SettingsKeeper::catch_up() {
     const auto ticket = ++asked_;
     const auto ends = parts_.clock.steady() + kLongest;
     while (answered_ < ticket && parts_.clock.steady() < ends) {
-        co_await pause_one_tick();
+        co_await async_pause(kSettingsTick);
     }
 }
 
@@ -301,7 +294,7 @@ net::awaitable<Result<void>> SettingsKeeper::remove_revived_overrides(NodeView b
     bool is_clean = revived.empty();
     for (int step = 0; !is_clean && step < kMostSteps && operation == operation_state(); ++step) {
         CO_TRY(is_clean, co_await set_live(asked, {}, revived));
-        co_await pause_one_tick();
+        co_await async_pause(kSettingsTick);
     }
     checked_jvms_[broker.name] = is_clean ? broker.incarnation : "";
     if (is_clean && !revived.empty()) {

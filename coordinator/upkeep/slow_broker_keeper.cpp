@@ -1,14 +1,11 @@
 #include "coordinator/upkeep/slow_broker_keeper.hpp"
 
 #include <fmt/format.h>
-#include <boost/asio/as_tuple.hpp>
-#include <boost/asio/steady_timer.hpp>
-#include <boost/asio/this_coro.hpp>
-#include <boost/asio/use_awaitable.hpp>
 #include "common/agent_api/at_once.hpp"
 #include "common/base/units.hpp"
 #include "common/base/utf8.hpp"
 #include "common/net/blocking.hpp"
+#include "common/net/pause.hpp"
 #include "coordinator/admin/admin_cluster.hpp"
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/admin/node_choice.hpp"
@@ -66,7 +63,6 @@ boost::asio::awaitable<void> keep_slow_brokers_out(SlowBrokerParts parts) {
     constexpr std::chrono::seconds kCatchUpLimit{2};
     constexpr std::chrono::seconds kObstaclesPeriod{30};
     const auto& upkeep = parts.upkeep;
-    boost::asio::steady_timer pause(co_await boost::asio::this_coro::executor);
     SlowBrokerWatch watch;
     std::string obeyed;  // the ID of the last command that an agent took
     std::optional<Notice> obstacles;
@@ -113,8 +109,7 @@ boost::asio::awaitable<void> keep_slow_brokers_out(SlowBrokerParts parts) {
             step.notices.push_back(*obstacles);
         }
         upkeep.set_notices(std::move(step.notices));
-        pause.expires_after(kSlowBrokerPeriod);
-        (void)co_await pause.async_wait(boost::asio::as_tuple(boost::asio::use_awaitable));
+        co_await async_pause(kSlowBrokerPeriod);
     }
 }
 

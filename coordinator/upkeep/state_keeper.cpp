@@ -2,11 +2,10 @@
 
 #include <fmt/format.h>
 #include <algorithm>
-#include <boost/asio/steady_timer.hpp>
 #include "common/agent_api/at_once.hpp"
 #include "common/base/text.hpp"
-#include "common/net/await.hpp"
 #include "common/net/blocking.hpp"
+#include "common/net/pause.hpp"
 #include "coordinator/operations/outdated.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/platform/hosts/stored_state.hpp"
@@ -222,11 +221,9 @@ Error state_not_compared() {
 
 net::awaitable<void> keep_state(StateKeeperParts parts) {
     StateKeeper keeper(std::move(parts));
-    net::steady_timer pause(co_await net::this_coro::executor);
     for (;;) {
         co_await keeper.look();
-        pause.expires_after(std::chrono::milliseconds{200});
-        (void)co_await pause.async_wait(kAwait);
+        co_await async_pause(std::chrono::milliseconds{200});
     }
 }
 

@@ -1,10 +1,8 @@
 #include "coordinator/usage/borrowed_agents.hpp"
 #include "common/base/clock.hpp"
+#include "common/net/pause.hpp"
 
 #include <boost/asio/co_spawn.hpp>
-#include <boost/asio/steady_timer.hpp>
-#include <boost/asio/this_coro.hpp>
-#include <boost/asio/use_awaitable.hpp>
 #include <boost/asio/use_future.hpp>
 #include <memory>
 #include <utility>
@@ -14,6 +12,8 @@ namespace {
 
 namespace net = boost::asio;
 using std::chrono::milliseconds;
+
+constexpr milliseconds kLenderPause{5};
 
 struct Lender {
     net::io_context& loop;
@@ -45,7 +45,7 @@ class BorrowedAgent final : public agent_api::Agent {
         constexpr int kAtOnce = 8;
         while (lender_->open_requests >= kAtOnce &&
                SystemClock().steady() - lender_->last_progress < std::chrono::seconds{1}) {
-            co_await pause();
+            co_await async_pause(kLenderPause);
         }
         if (lender_->open_requests++ < kAtOnce) {
             lender_->last_progress = SystemClock().steady();
@@ -57,7 +57,7 @@ class BorrowedAgent final : public agent_api::Agent {
             return answer.wait_for(milliseconds{0}) == std::future_status::ready;
         };
         while (!is_ready() && !lender_->loop.stopped()) {
-            co_await pause();
+            co_await async_pause(kLenderPause);
         }
         --lender_->open_requests;
         if (!is_ready()) {
@@ -69,11 +69,6 @@ class BorrowedAgent final : public agent_api::Agent {
   private:
     std::shared_ptr<Lender> lender_;
     std::string node_;
-
-    static net::awaitable<void> pause() {
-        net::steady_timer timer(co_await net::this_coro::executor, milliseconds{5});
-        co_await timer.async_wait(net::use_awaitable);
-    }
 };
 
 }  // namespace

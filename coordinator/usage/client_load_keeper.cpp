@@ -4,13 +4,12 @@
 
 #include <algorithm>
 #include <boost/asio/co_spawn.hpp>
-#include <boost/asio/steady_timer.hpp>
 #include <boost/asio/this_coro.hpp>
-#include <boost/asio/use_awaitable.hpp>
 #include <utility>
 
 #include "common/document/protocol_version.hpp"
 #include "common/http/target.hpp"
+#include "common/net/pause.hpp"
 #include "coordinator/agents/broker_channel.hpp"
 #include "coordinator/guard/requests.hpp"
 #include "coordinator/inventory/temporary_quota.hpp"
@@ -23,11 +22,6 @@ namespace {
 
 namespace net = boost::asio;
 using namespace std::chrono_literals;
-
-net::awaitable<void> wait_between_looks(SteadyTime::duration time) {
-    net::steady_timer timer(co_await net::this_coro::executor, time);
-    co_await timer.async_wait(net::use_awaitable);
-}
 
 net::awaitable<Result<ClientReading>> read_clients_of(const GateParts& parts, std::string broker) {
     constexpr int kMostPages = 10;
@@ -148,7 +142,7 @@ class ClientLoadKeeper {
             if (quotas.temporary.empty() != is_listed) {
                 co_return Result<void>{};
             }
-            co_await wait_between_looks(100ms);
+            co_await async_pause(100ms);
         }
         co_return fail(ErrorKind::timed_out,
                        "a broker did not apply a change of the temporary quota within 5 s");
@@ -179,7 +173,7 @@ class ClientLoadKeeper {
     net::awaitable<Result<void>> wait_for_reading(SteadyTime due, const ClientMeasurement& wanted,
                                                   bool is_default) {
         while (parts_.clock.steady() < due) {
-            co_await wait_between_looks(
+            co_await async_pause(
                 std::min<SteadyTime::duration>(due - parts_.clock.steady(), 500ms));
             if (wanted.is_cancelled) {
                 co_return fail(ErrorKind::refused, "the measurement was cancelled");
@@ -215,7 +209,7 @@ class ClientLoadKeeper {
                           });
         }
         while (open > 0) {
-            co_await wait_between_looks(20ms);
+            co_await async_pause(20ms);
         }
     }
 };
@@ -229,7 +223,7 @@ net::awaitable<void> keep_client_load(const GateParts& parts, Usage& usage,
     // The search for them is therefore repeated, at growing intervals.
     std::chrono::seconds interval = 1s;
     for (auto due = parts.clock.steady();;) {
-        co_await wait_between_looks(1s);
+        co_await async_pause(1s);
         // No request replaces a measurement that has no outcome.
         if (usage.clients && !usage.clients->outcome) {
             auto load = co_await keeper.measure(*usage.clients);

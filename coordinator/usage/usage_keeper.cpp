@@ -1,12 +1,10 @@
 #include "coordinator/usage/usage_keeper.hpp"
 
 #include <algorithm>
-#include <boost/asio/steady_timer.hpp>
-#include <boost/asio/this_coro.hpp>
-#include <boost/asio/use_awaitable.hpp>
 #include <cstdlib>
 #include <set>
 #include "common/cluster/limits.hpp"
+#include "common/net/pause.hpp"
 #include "coordinator/admin/admin_cluster.hpp"
 #include "coordinator/admin/groups/group_reader.hpp"
 #include "coordinator/agents/topic_traffic.hpp"
@@ -28,14 +26,9 @@ namespace {
 namespace net = boost::asio;
 using namespace std::chrono_literals;
 
-net::awaitable<void> pause_for(SteadyTime::duration time) {
-    net::steady_timer timer(co_await net::this_coro::executor, time);
-    co_await timer.async_wait(net::use_awaitable);
-}
-
 // A large cluster spends at most a fifth of the time on a measurement.
 net::awaitable<void> pause_after(SteadyTime::duration took) {
-    return pause_for(std::clamp<SteadyTime::duration>(4 * took, 15s, 2min));
+    return async_pause(std::clamp<SteadyTime::duration>(4 * took, 15s, 2min));
 }
 
 Rebalances rebalances_in(const ClusterView& view) {
@@ -188,7 +181,7 @@ net::awaitable<void> keep_lag(boost::asio::io_context& loop, const GateParts& pa
     TransactionWatch transactions;
     const bool has_agents = !parts.view()->agentless;
     while (!parts.view()->kafka.taken) {
-        co_await pause_for(1s);
+        co_await async_pause(1s);
     }
     for (;;) {
         const auto began = parts.clock.steady();
@@ -237,7 +230,7 @@ net::awaitable<void> keep_late_transactions(boost::asio::io_context& loop, const
                                             std::function<void(std::vector<Notice>)> set_notices) {
     std::optional<TransactionWatch> watch;
     for (;;) {
-        co_await pause_for(watch ? 10s : 1s);
+        co_await async_pause(watch ? 10s : 1s);
         const auto view = parts.view();
         std::set<std::int32_t> suspects;
         for (const auto* const node : nodes_of(*view, Role::kafka)) {
@@ -269,7 +262,7 @@ net::awaitable<void> keep_late_transactions(boost::asio::io_context& loop, const
 
 net::awaitable<void> keep_load_history(const GateParts& parts, Usage& usage) {
     for (;;) {
-        co_await pause_for(10s);
+        co_await async_pause(10s);
         auto sample = sample_of(*parts.view());
         sample.bytes_in = co_await read_cluster_rate(parts, "BytesInPerSec");
         sample.bytes_out = co_await read_cluster_rate(parts, "BytesOutPerSec");
@@ -289,7 +282,7 @@ net::awaitable<void> keep_topic_use(const GateParts& parts, Usage& usage) {
                 usage.topic_notices.clear();
                 lasting = {};
             }
-            co_await pause_for(1s);
+            co_await async_pause(1s);
             continue;
         }
         measured = parts.clock.steady();

@@ -9,6 +9,7 @@
 #include <boost/asio/use_awaitable.hpp>
 
 #include "common/agent_api/at_once.hpp"
+#include "common/net/pause.hpp"
 #include "coordinator/cli/output/progress.hpp"
 #include "coordinator/cli/up/start_queue.hpp"
 
@@ -173,12 +174,10 @@ asio::awaitable<WaitResult> wait_until_ready(WaitInput input, std::vector<Waited
         }
     }
     LiveArea area(all->input.terminal);
-    asio::steady_timer timer(executor);
     Verdict verdict = Verdict::wait;
     bool born = false;
     while (verdict == Verdict::wait) {
-        timer.expires_after(kBetweenQuestions / 2);
-        (void)co_await timer.async_wait(asio::as_tuple(asio::use_awaitable));
+        co_await async_pause(kBetweenQuestions / 2);
         if (!born && is_born(all->watches)) {
             born = true;
             all->input.on_born();

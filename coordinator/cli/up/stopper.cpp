@@ -3,16 +3,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <boost/asio/as_tuple.hpp>
 #include <boost/asio/co_spawn.hpp>
-#include <boost/asio/steady_timer.hpp>
-#include <boost/asio/use_awaitable.hpp>
 #include <memory>
 #include <optional>
 #include <tuple>
 #include <utility>
 
 #include "common/agent_api/at_once.hpp"
+#include "common/net/pause.hpp"
 #include "coordinator/cli/output/progress.hpp"
 #include "coordinator/platform/local/program_folder.hpp"
 
@@ -57,11 +55,6 @@ struct Stop {
     bool leave = false;
     std::optional<SteadyTime> quorum_lost;
 };
-
-asio::awaitable<void> pause(std::chrono::milliseconds time) {
-    asio::steady_timer timer(co_await asio::this_coro::executor, time);
-    (void)co_await timer.async_wait(asio::as_tuple(asio::use_awaitable));
-}
 
 void fail_node(NodeStop& node, ErrorKind kind, const std::string& message) {
     node.failure = StopFailure{node.target.identity.name, kind, message};
@@ -148,7 +141,7 @@ asio::awaitable<void> stop_node(std::shared_ptr<Stop> stop, std::size_t index) {
                 node.asked = now;
             }
         }
-        co_await pause(kTick);
+        co_await async_pause(kTick);
     }
 }
 
@@ -232,7 +225,7 @@ asio::awaitable<void> stop_restarted_controllers(std::shared_ptr<Stop> stop, Liv
                 fail_node(node, ErrorKind::timed_out,
                           "its controller did not stop before the timeout");
             } else {
-                co_await pause(kTick);
+                co_await async_pause(kTick);
                 stop->leave = input.leave();
             }
             show(*stop, area);
@@ -263,7 +256,7 @@ asio::awaitable<void> stop_all(std::shared_ptr<Stop> stop, StopStage stage, Live
     }
     while (*left != 0) {
         restore_quorum(*stop);
-        co_await pause(kTick);
+        co_await async_pause(kTick);
         show(*stop, area);
         stop->leave = stop->input.leave();
     }

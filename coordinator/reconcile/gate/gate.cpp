@@ -3,11 +3,9 @@
 #include <fmt/format.h>
 #include <json/value.h>
 #include <algorithm>
-#include <boost/asio/steady_timer.hpp>
-#include <boost/asio/this_coro.hpp>
-#include <boost/asio/use_awaitable.hpp>
 #include <set>
 #include "common/base/json.hpp"
+#include "common/net/pause.hpp"
 #include "coordinator/guard/effect.hpp"
 #include "coordinator/operations/drained_brokers.hpp"
 #include "coordinator/operations/outdated.hpp"
@@ -25,14 +23,12 @@ namespace net = boost::asio;
 // A coordinator that has just started needs a moment to compare its state with the nodes.
 net::awaitable<Result<void>> await_right_to_act(GateParts& parts, OperationKind kind) {
     constexpr int kTries = 25;
-    net::steady_timer pause(co_await net::this_coro::executor);
     for (int tries = 0;; ++tries) {
         auto may = parts.view() ? check_may_act(kind, *parts.view()) : Result<void>();
         if (may || may.error().code != "NOT_KNOWN" || tries == kTries) {
             co_return may;
         }
-        pause.expires_after(std::chrono::milliseconds{200});
-        co_await pause.async_wait(net::use_awaitable);
+        co_await async_pause(std::chrono::milliseconds{200});
     }
 }
 

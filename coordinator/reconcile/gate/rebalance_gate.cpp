@@ -2,9 +2,7 @@
 
 #include <fmt/format.h>
 #include <algorithm>
-#include <boost/asio/steady_timer.hpp>
-#include <boost/asio/this_coro.hpp>
-#include <boost/asio/use_awaitable.hpp>
+#include "common/net/pause.hpp"
 #include "coordinator/admin/declared/folder_store.hpp"
 #include "coordinator/admin/declared/overrides.hpp"
 #include "coordinator/admin/topics/remaining_metadata.hpp"
@@ -35,8 +33,7 @@ net::awaitable<RebalancePlan> plan_rebalance_now(GateParts& parts, RebalanceOpti
         if (std::ranges::none_of(plan.refused, &Blocker::unknown) || parts.clock.steady() >= ends) {
             co_return plan;
         }
-        net::steady_timer pause(co_await net::this_coro::executor, kLookAgain);
-        co_await pause.async_wait(net::use_awaitable);
+        co_await async_pause(kLookAgain);
     }
 }
 
