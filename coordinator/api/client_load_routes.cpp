@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 #include "common/base/json_null.hpp"
 #include "common/base/json_range.hpp"
 #include "common/base/units.hpp"
@@ -88,10 +89,8 @@ Json::Value measurement_value(const ClientMeasurement& measurement) {
     out["state"] = !outcome ? "RUNNING" : *outcome ? "DONE" : "FAILED";
     out["failure"] = outcome && !*outcome ? outcome->error().message : Json::Value();
     out["total"] = count_value(load.total);
-    out["clients"] = Json::arrayValue;
-    for (const auto& row : load.rows) {
-        out["clients"].append(client_row_value(row, load));
-    }
+    out["clients"] =
+        json_array(load.rows, [&](const auto& row) { return client_row_value(row, load); });
     out["warnings"] = text_array(load.warnings);
     return out;
 }

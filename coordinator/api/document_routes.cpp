@@ -6,6 +6,7 @@
 #include <set>
 
 #include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 #include "common/base/text.hpp"
 #include "common/document/members.hpp"
 #include "common/document/protocol_version.hpp"
@@ -99,10 +100,7 @@ Json::Value change_answer(const DocumentChange& change, const Document& from, co
             out["steps"].append(step.what);
         }
     }
-    out["refused"] = Json::Value(Json::arrayValue);
-    for (const auto& blocker : change.refused) {
-        out["refused"].append(blocker.message);
-    }
+    out["refused"] = json_array(change.refused, &Blocker::message);
     return out;
 }
 

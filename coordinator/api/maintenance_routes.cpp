@@ -76,11 +76,8 @@ net::awaitable<Result<std::vector<std::string>>> check_host(ApiParts& parts,
 }
 
 Json::Value maintenance_answer(const std::string& operation, const MaintenanceStatus& status) {
-    Json::Value out;
-    out["operation"] = operation;
-    out["state"] = status.state;
-    out["message"] = status.message;
-    return out;
+    return json_object(
+        {{"operation", operation}, {"state", status.state}, {"message", status.message}});
 }
 
 Json::Value maintenance_answer(const Operation& operation) {

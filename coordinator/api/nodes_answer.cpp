@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 #include "coordinator/api/answers.hpp"
 #include "coordinator/api/json_parts.hpp"
 #include "coordinator/plan/evidence.hpp"
@@ -15,10 +17,8 @@ Json::Value disk_value(const NodeView& node) {
     if (node.disk_total_bytes <= 0) {
         return {};
     }
-    Json::Value out;
-    out["free_bytes"] = Json::Int64{node.disk_free_bytes};
-    out["total_bytes"] = Json::Int64{node.disk_total_bytes};
-    return out;
+    return json_object({{"free_bytes", Json::Int64{node.disk_free_bytes}},
+                        {"total_bytes", Json::Int64{node.disk_total_bytes}}});
 }
 
 // By Kafka's own word. A broker that has no replica is in no table of counts.
@@ -29,15 +29,13 @@ Json::Value kafka_value(const ClusterView& view, const NodeView& node,
     }
     const auto broker = view.kafka.partitions.find_broker(node.id);
     const auto counts = broker ? by_broker[*broker] : BrokerCounts{};
-    Json::Value out;
-    out["registered"] = is_registered(view.kafka, node.id);
-    out["controller"] = view.kafka.controller == node.id;
-    out["partitions"] = count_value(counts.replicas.total);
-    out["leaders"] = count_value(counts.leaders);
-    out["under_replicated"] = count_value(counts.replicas.under_replicated);
-    out["under_min_isr"] = count_value(counts.replicas.under_min_isr);
-    out["at_min_isr"] = count_value(counts.replicas.at_min_isr);
-    return out;
+    return json_object({{"registered", is_registered(view.kafka, node.id)},
+                        {"controller", view.kafka.controller == node.id},
+                        {"partitions", count_value(counts.replicas.total)},
+                        {"leaders", count_value(counts.leaders)},
+                        {"under_replicated", count_value(counts.replicas.under_replicated)},
+                        {"under_min_isr", count_value(counts.replicas.under_min_isr)},
+                        {"at_min_isr", count_value(counts.replicas.at_min_isr)}});
 }
 
 Json::Value zookeeper_value(const ClusterView& view, const NodeView& node) {
@@ -91,10 +89,9 @@ Json::Value nodes_answer(const ClusterView& view, Moment moment) {
     const auto by_broker = count_by_broker(view);
     Json::Value out;
     put_age(view, moment, out);
-    out["nodes"] = Json::Value(Json::arrayValue);
-    for (const auto& node : view.nodes) {
-        out["nodes"].append(node_value(view, node, moment.steady, by_broker));
-    }
+    out["nodes"] = json_array(view.nodes, [&](const auto& node) {
+        return node_value(view, node, moment.steady, by_broker);
+    });
     return out;
 }
 

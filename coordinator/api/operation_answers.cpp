@@ -6,6 +6,7 @@
 #include <chrono>
 #include <map>
 
+#include "common/base/json.hpp"
 #include "common/base/units.hpp"
 #include "coordinator/api/answers.hpp"
 #include "coordinator/api/json_parts.hpp"
@@ -69,11 +70,9 @@ Json::Value moves_value(const Operation& operation, const MoveProgress& moved) {
     out["limit"] = Json::Int64{moved.limit};
     out["brokers"] = Json::Value(Json::arrayValue);
     for (const auto& [id, bytes] : moved.brokers) {
-        Json::Value broker;
-        broker["name"] = fmt::format("kafka-{}", id);
-        broker["bytes"] = Json::Int64{bytes.all};
-        broker["bytes_done"] = Json::Int64{bytes.done};
-        out["brokers"].append(std::move(broker));
+        out["brokers"].append(json_object({{"name", fmt::format("kafka-{}", id)},
+                                           {"bytes", Json::Int64{bytes.all}},
+                                           {"bytes_done", Json::Int64{bytes.done}}}));
     }
     return out;
 }
@@ -108,9 +107,7 @@ Json::Value merged_history(const OperationBook& book, const Operation& parent) {
     }
     Json::Value out(Json::arrayValue);
     for (const auto& [at, text] : entries) {
-        auto& line = out.append(Json::objectValue);
-        line["at"] = to_rfc3339(at, true);
-        line["text"] = text;
+        out.append(json_object({{"at", to_rfc3339(at, true)}, {"text", text}}));
     }
     return out;
 }

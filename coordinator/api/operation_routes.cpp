@@ -12,6 +12,7 @@
 
 #include "common/base/bytes.hpp"
 #include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 #include "common/base/json_null.hpp"
 #include "common/http/envelope.hpp"
 #include "coordinator/api/api_row.hpp"
@@ -320,10 +321,8 @@ net::awaitable<Json::Value> export_journal(ApiParts& parts) {
     const auto revisions =
         parts.revisions ? co_await parts.revisions() : Result<std::vector<Revision>>{};
     if (revisions) {
-        out["revisions"] = Json::Value(Json::arrayValue);
-        for (const auto& revision : *revisions) {
-            out["revisions"].append(to_json_value(revision));
-        }
+        out["revisions"] =
+            json_array(*revisions, [](const auto& revision) { return to_json_value(revision); });
     }
     if (parts.record) {
         if (const auto record = co_await parts.record(Record::live_settings)) {

@@ -1,5 +1,7 @@
 #include <json/value.h>
 
+#include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 #include "coordinator/api/answers.hpp"
 #include "coordinator/api/json_parts.hpp"
 
@@ -23,12 +25,10 @@ Json::Value blocker_value(const Blocker& blocker) {
 Json::Value batches_value(const std::vector<Batch>& batches) {
     Json::Value out(Json::arrayValue);
     for (const auto& batch : batches) {
-        Json::Value entry;
-        entry["number"] = static_cast<int>(out.size()) + 1;
-        entry["nodes"] = text_array(batch.nodes);
-        entry["why"] = batch.why;
-        entry["expected_seconds"] = Json::Int64{batch.expected.count()};
-        out.append(entry);
+        out.append(json_object({{"number", static_cast<int>(out.size()) + 1},
+                                {"nodes", text_array(batch.nodes)},
+                                {"why", batch.why},
+                                {"expected_seconds", Json::Int64{batch.expected.count()}}}));
     }
     return out;
 }
@@ -36,11 +36,7 @@ Json::Value batches_value(const std::vector<Batch>& batches) {
 }  // namespace
 
 Json::Value blockers_value(const std::vector<Blocker>& blockers) {
-    Json::Value out(Json::arrayValue);
-    for (const auto& blocker : blockers) {
-        out.append(blocker_value(blocker));
-    }
-    return out;
+    return json_array(blockers, blocker_value);
 }
 
 Json::Value may_stop_answer(const ClusterView& view, Moment moment, const MayStop& result) {

@@ -13,6 +13,7 @@
 #include <utility>
 
 #include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 #include "common/base/json_range.hpp"
 #include "common/http/envelope.hpp"
 #include "coordinator/api/answers.hpp"
@@ -91,10 +92,7 @@ Result<std::vector<PartitionMove>> read_given(const Json::Value& plan) {
 }
 
 Json::Value spread_value(const Spread& spread) {
-    Json::Value out;
-    out["least"] = spread.least;
-    out["most"] = spread.most;
-    return out;
+    return json_object({{"least", spread.least}, {"most", spread.most}});
 }
 
 Json::Value load_value(const BrokerLoad& load, bool knows_traffic) {
@@ -114,28 +112,22 @@ Json::Value to_answer(const RebalancePlan& plan, const ClusterView& view, Moment
         Json::Value entry;
         entry["topic"] = move.topic;
         entry["partition"] = move.partition;
-        entry["replicas"] = Json::Value(Json::arrayValue);
-        for (const auto id : move.to) {
-            entry["replicas"].append(id);
-        }
+        entry["replicas"] = json_array(move.to);
         out["partitions"].append(std::move(entry));
     }
     for (const auto& move : plan.disk_moves) {
-        Json::Value entry;
-        entry["node"] = fmt::format("kafka-{}", move.broker);
-        entry["topic"] = move.topic;
-        entry["partition"] = move.partition;
-        entry["from"] = move.from;
-        entry["to"] = move.to;
-        entry["bytes"] = Json::Int64{move.bytes};
-        out["on_disks"].append(std::move(entry));
+        out["on_disks"].append(json_object({{"node", fmt::format("kafka-{}", move.broker)},
+                                            {"topic", move.topic},
+                                            {"partition", move.partition},
+                                            {"from", move.from},
+                                            {"to", move.to},
+                                            {"bytes", Json::Int64{move.bytes}}}));
     }
     for (const auto& broker : plan.brokers) {
-        Json::Value entry;
-        entry["node"] = fmt::format("kafka-{}", broker.id);
-        entry["before"] = load_value(broker.before, plan.knows_traffic);
-        entry["after"] = load_value(broker.after, plan.knows_traffic);
-        out["brokers"].append(std::move(entry));
+        out["brokers"].append(
+            json_object({{"node", fmt::format("kafka-{}", broker.id)},
+                         {"before", load_value(broker.before, plan.knows_traffic)},
+                         {"after", load_value(broker.after, plan.knows_traffic)}}));
     }
     out["later"] = count_value(plan.later);
     out["bytes"] = Json::Int64{plan.bytes};

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "common/base/json_array.hpp"
 #include "common/base/text.hpp"
 #include "common/http/envelope.hpp"
 #include "coordinator/api/api_row.hpp"
@@ -36,10 +37,8 @@ net::awaitable<Response> list_revisions(ApiParts& parts, Request /*request*/) {
     }
     std::ranges::reverse(*revisions);
     Json::Value out;
-    out["revisions"] = Json::Value(Json::arrayValue);
-    for (const auto& revision : *revisions) {
-        out["revisions"].append(to_value(revision));
-    }
+    out["revisions"] =
+        json_array(*revisions, [](const auto& revision) { return to_value(revision); });
     co_return http::json_response(out);
 }
 

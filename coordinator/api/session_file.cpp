@@ -9,6 +9,7 @@
 
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -57,16 +58,13 @@ Result<std::vector<StoredSession>> read_sessions(const std::filesystem::path& fi
 Result<void> write_sessions(const std::filesystem::path& file,
                             const std::vector<StoredSession>& sessions) {
     Json::Value root;
-    root["sessions"] = Json::Value(Json::arrayValue);
-    for (const auto& session : sessions) {
-        Json::Value entry;
-        entry["digest"] = session.digest;
-        entry["ends"] = to_rfc3339(session.ends);
-        entry["name"] = session.grant.name;
-        entry["role"] = std::string(tls::role_name(session.grant.role));
-        entry["token_digest"] = session.grant.token_digest;
-        root["sessions"].append(std::move(entry));
-    }
+    root["sessions"] = json_array(sessions, [](const auto& session) {
+        return json_object({{"digest", session.digest},
+                            {"ends", to_rfc3339(session.ends)},
+                            {"name", session.grant.name},
+                            {"role", std::string(tls::role_name(session.grant.role))},
+                            {"token_digest", session.grant.token_digest}});
+    });
     return write_file_durably(file, to_json(root), 0600);
 }
 

@@ -40,9 +40,8 @@ Json::Value staged_plan_value(OperationKind kind, const StagedPlan& plan, const 
         out["irreversible"] = plan.irreversible;
     }
     for (const auto& stage : stages_of(kind, goal)) {
-        auto& entry = out["stages"].append(Json::objectValue);
-        entry["name"] = std::string(stage.name);
-        entry["summary"] = std::string(stage.summary);
+        out["stages"].append(json_object(
+            {{"name", std::string(stage.name)}, {"summary", std::string(stage.summary)}}));
     }
     return out;
 }

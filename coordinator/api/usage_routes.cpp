@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <span>
 #include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 #include "common/base/text.hpp"
 #include "common/http/envelope.hpp"
 #include "coordinator/api/api_row.hpp"
@@ -18,11 +19,6 @@ namespace ballast::coordinator {
 namespace {
 
 using UsageAnswer = boost::asio::awaitable<http::Response>;
-
-template <class Number>
-Json::Value number_or_null(const std::optional<Number>& number) {
-    return number ? Json::Value(*number) : Json::Value();
-}
 
 template <class Row>
 using SortKeys = std::map<std::string, std::function<double(const Row&)>>;
@@ -89,17 +85,15 @@ Json::Value group_lag_value(const GroupLag& group, Moment now) {
     out["name"] = group.name;
     out["state"] = group.state;
     out["members"] = count_value(group.members);
-    out["lag"] = number_or_null(group.records);
+    out["lag"] = or_null(group.records);
     out["lag_seconds"] =
         group.records || group.age.count() > 0 ? Json::Value(group.age.count()) : Json::Value();
     out["stalled_seconds"] = group.stalled.count();
     out["uncommitted_partitions"] = group.uncommitted_partitions;
-    out["trend"] = Json::arrayValue;
-    for (const auto& point : group.trend) {
-        auto& entry = out["trend"].append(Json::objectValue);
-        entry["at"] = unix_seconds(now.wall - (now.steady - point.at));
-        entry["lag"] = point.records;
-    }
+    out["trend"] = json_array(group.trend, [&](const auto& point) {
+        return json_object(
+            {{"at", unix_seconds(now.wall - (now.steady - point.at))}, {"lag", point.records}});
+    });
     return out;
 }
 
@@ -129,7 +123,7 @@ UsageAnswer get_group_usage(ApiParts& parts, http::Request request) {
     const Moment now{parts.clock.steady(), parts.clock.wall()};
     auto page = page_of(std::move(rows), request, keys, [&](const GroupLag& row) {
         auto out = group_lag_value(row, now);
-        out["topic_lag"] = number_or_null(lag_in_topic(row, topic).records);
+        out["topic_lag"] = or_null(lag_in_topic(row, topic).records);
         out["topic_lag_is_partial"] = lag_in_topic(row, topic).more;
         return out;
     });
@@ -193,32 +187,28 @@ UsageAnswer get_topic_usage(ApiParts& parts, http::Request request) {
     const MinIsr min_isr(view->kafka);
     const auto page = page_of(std::move(rows), request, keys, [&](const UsedTopic& row) {
         const auto counts = count_topic(view->kafka.partitions, *row.entry, min_isr, registered);
-        Json::Value out;
-        out["name"] = row.entry->name;
-        out["partitions"] = row.entry->count;
-        out["replication_factor"] = count_value(counts.replication_factor);
-        out["under_replicated"] = count_value(counts.partitions.under_replicated);
-        out["offline"] = count_value(counts.partitions.offline);
-        out["bytes"] = number_or_null(row.bytes);
-        out["traffic"] = number_or_null(row.traffic);
-        out["groups"] = row.groups;
-        return out;
+        return json_object({{"name", row.entry->name},
+                            {"partitions", row.entry->count},
+                            {"replication_factor", count_value(counts.replication_factor)},
+                            {"under_replicated", count_value(counts.partitions.under_replicated)},
+                            {"offline", count_value(counts.partitions.offline)},
+                            {"bytes", or_null(row.bytes)},
+                            {"traffic", or_null(row.traffic)},
+                            {"groups", row.groups}});
     });
     co_return page ? http::json_response(*page) : http::error_response(page.error());
 }
 
 UsageAnswer get_load_history(ApiParts& parts, http::Request /*request*/) {
     Json::Value out;
-    out["samples"] = Json::arrayValue;
-    for (const auto& sample : parts.usage.history) {
-        auto& entry = out["samples"].append(Json::objectValue);
-        entry["at"] = unix_seconds(sample.at);
-        entry["bytes_in"] = number_or_null(sample.bytes_in);
-        entry["bytes_out"] = number_or_null(sample.bytes_out);
-        entry["canary_ms"] = number_or_null(sample.canary_ms);
-        entry["under_replicated"] = number_or_null(sample.under_replicated);
-        entry["disk_percent"] = number_or_null(sample.disk_percent);
-    }
+    out["samples"] = json_array(parts.usage.history, [](const auto& sample) {
+        return json_object({{"at", unix_seconds(sample.at)},
+                            {"bytes_in", or_null(sample.bytes_in)},
+                            {"bytes_out", or_null(sample.bytes_out)},
+                            {"canary_ms", or_null(sample.canary_ms)},
+                            {"under_replicated", or_null(sample.under_replicated)},
+                            {"disk_percent", or_null(sample.disk_percent)}});
+    });
     co_return http::json_response(out);
 }
 

@@ -3,6 +3,7 @@
 #include <json/value.h>
 
 #include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 #include "coordinator/operations/operation_json.hpp"
 
 namespace ballast::coordinator {
@@ -15,10 +16,8 @@ constexpr JsonLimits kJournalLimits{.bytes = std::size_t{16} << 20U};
 Json::Value to_json_value(const KeptOperations& kept) {
     Json::Value out;
     out["epoch"] = Json::UInt64{kept.epoch};
-    out["operations"] = Json::Value(Json::arrayValue);
-    for (const auto& operation : kept.operations) {
-        out["operations"].append(to_json_value(operation));
-    }
+    out["operations"] =
+        json_array(kept.operations, [](const auto& operation) { return to_json_value(operation); });
     return out;
 }
 

@@ -101,17 +101,15 @@ Result<std::vector<DiskMove>> read_disk_moves(const Json::Value& value) {
 }
 
 Json::Value request_value(const RebalanceOptions& request) {
-    Json::Value out;
-    out["leave"] = text_array(request.leave);
-    out["exclude"] = text_array(request.exclude);
-    out["topic"] = request.topic;
-    out["replicas"] = request.replicas;
-    out["leaders"] = request.leaders;
-    out["disks"] = request.disks;
-    out["empty"] = request.empty;
-    out["accept_fewer_replicas"] = request.accepts_fewer_replicas;
-    out["only_required"] = request.only_required;
-    return out;
+    return json_object({{"leave", text_array(request.leave)},
+                        {"exclude", text_array(request.exclude)},
+                        {"topic", request.topic},
+                        {"replicas", request.replicas},
+                        {"leaders", request.leaders},
+                        {"disks", request.disks},
+                        {"empty", request.empty},
+                        {"accept_fewer_replicas", request.accepts_fewer_replicas},
+                        {"only_required", request.only_required}});
 }
 
 Result<RebalanceOptions> read_stored_request(const JsonView& view) {

@@ -5,6 +5,7 @@
 
 #include <array>
 #include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/operations/roll_options_json.hpp"
 
@@ -25,17 +26,15 @@ Result<std::optional<WallTime>> read_time(const JsonView& view, const char* key)
 }
 
 Json::Value to_value(const OperationNode& node) {
-    Json::Value out;
-    out["name"] = node.name;
-    out["role"] = std::string(to_string(node.role));
-    out["turn"] = std::string(to_string(node.turn));
-    out["command_id"] = node.command_id;
-    out["incarnation"] = node.incarnation;
-    out["tries"] = node.tries;
-    out["began"] = time_or_null(node.began);
-    out["ended"] = time_or_null(node.ended);
-    out["note"] = node.note;
-    return out;
+    return json_object({{"name", node.name},
+                        {"role", std::string(to_string(node.role))},
+                        {"turn", std::string(to_string(node.turn))},
+                        {"command_id", node.command_id},
+                        {"incarnation", node.incarnation},
+                        {"tries", node.tries},
+                        {"began", time_or_null(node.began)},
+                        {"ended", time_or_null(node.ended)},
+                        {"note", node.note}});
 }
 
 Result<OperationNode> read_node(const JsonView& view) {
@@ -161,10 +160,7 @@ void put_steps(const NewDocument& document, Json::Value& out) {
         if (!step.phase.empty()) {
             entry["phase"] = step.phase;
         }
-        entry["nodes"] = Json::Value(Json::arrayValue);
-        for (const auto& node : step.nodes) {
-            entry["nodes"].append(node);
-        }
+        entry["nodes"] = json_array(step.nodes);
         out["later"].append(entry);
     }
 }
@@ -198,9 +194,7 @@ constexpr std::array kErrorKeyLists{std::pair("blamed", &ClientCheck::blamed),
 void put_client_check(const ClientCheck& check, Json::Value& out) {
     out["passed"] = check.has_passed;
     for (const auto& [key, count] : check.earlier) {
-        auto& entry = out["earlier"].append(Json::objectValue);
-        entry["error"] = key;
-        entry["count"] = Json::Int64{count};
+        out["earlier"].append(json_object({{"error", key}, {"count", Json::Int64{count}}}));
     }
     for (const auto& [name, member] : kErrorKeyLists) {
         for (const auto& key : check.*member) {
@@ -302,17 +296,10 @@ Json::Value to_json_value(const Operation& operation) {
     out["expected_seconds"] = Json::Int64{operation.expected.count()};
     out["expected_left_seconds"] = Json::Int64{operation.expected_left.count()};
     out["longest_wait_ms"] = Json::Int64{operation.longest_wait.count()};
-    out["nodes"] = Json::Value(Json::arrayValue);
-    for (const auto& node : operation.nodes) {
-        out["nodes"].append(to_value(node));
-    }
-    out["history"] = Json::Value(Json::arrayValue);
-    for (const auto& entry : operation.history) {
-        Json::Value line;
-        line["at"] = to_rfc3339(entry.at, true);
-        line["text"] = entry.text;
-        out["history"].append(line);
-    }
+    out["nodes"] = json_array(operation.nodes, [](const auto& node) { return to_value(node); });
+    out["history"] = json_array(operation.history, [](const auto& entry) {
+        return json_object({{"at", to_rfc3339(entry.at, true)}, {"text", entry.text}});
+    });
     return out;
 }
 

@@ -7,6 +7,7 @@
 #include <array>
 
 #include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 #include "common/base/json_null.hpp"
 #include "common/base/json_range.hpp"
 
@@ -68,10 +69,7 @@ Result<RollOptions> read_roll_options(const Json::Value& object) {
 
 void put_roll_options(const RollOptions& options, Json::Value& object) {
     object["role"] = std::string(kRoles.at(static_cast<std::size_t>(options.role)));
-    object["nodes"] = Json::Value(Json::arrayValue);
-    for (const auto& node : options.nodes) {
-        object["nodes"].append(node);
-    }
+    object["nodes"] = json_array(options.nodes);
     object["max_parallel"] =
         options.max_parallel ? Json::Value(*options.max_parallel) : Json::Value("auto");
     object["spare"] = options.spare;

@@ -7,6 +7,7 @@
 #include <array>
 
 #include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 #include "common/document/pools.hpp"
 
 namespace ballast::coordinator {
@@ -166,17 +167,15 @@ Json::Value to_json_value(const Goal& goal) {
 
 void put_staged(const Staged& staged, Json::Value& operation) {
     operation["goal"] = to_json_value(staged.goal);
-    operation["stages"] = Json::arrayValue;
-    for (const auto& stage : staged.stages) {
-        auto& out = operation["stages"].append(Json::objectValue);
-        out["name"] = stage.name;
-        out["state"] = std::string(to_string(stage.state));
-        out["attempts"] = stage.attempts;
-        out["operation"] = stage.operation;
-        out["items"] = text_array(stage.items);
-        out["code"] = stage.code;
-        out["message"] = stage.message;
-    }
+    operation["stages"] = json_array(staged.stages, [](const auto& stage) {
+        return json_object({{"name", stage.name},
+                            {"state", std::string(to_string(stage.state))},
+                            {"attempts", stage.attempts},
+                            {"operation", stage.operation},
+                            {"items", text_array(stage.items)},
+                            {"code", stage.code},
+                            {"message", stage.message}});
+    });
 }
 
 Result<Staged> read_staged(const Json::Value& operation) {

@@ -35,9 +35,8 @@ std::string write_settings_record(const SettingsRecord& record) {
     root["cluster_id"] = record.cluster_id;
     root["operation"] = record.operation;
     for (const auto& setting : record.settings) {
-        auto& entry = root["settings"].append(Json::objectValue);
-        entry["name"] = setting.name;
-        entry["value"] = setting.value.value_or("");
+        root["settings"].append(
+            json_object({{"name", setting.name}, {"value", setting.value.value_or("")}}));
     }
     if (record.min_isr) {
         auto& entry = root["min_isr"];
@@ -47,9 +46,8 @@ std::string write_settings_record(const SettingsRecord& record) {
         entry["by_hand"] = record.min_isr->by_hand;
     }
     for (const auto& [revision, factor] : record.controller_factors) {
-        auto& entry = root["controller_factors"].append(Json::objectValue);
-        entry["revision"] = revision;
-        entry["factor"] = factor;
+        root["controller_factors"].append(
+            json_object({{"revision", revision}, {"factor", factor}}));
     }
     return to_json(root);
 }

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 #include "coordinator/admin/admin_route.hpp"
 #include "coordinator/admin/certificates/rotation.hpp"
 #include "coordinator/pki/certificates.hpp"
@@ -15,10 +16,7 @@ Result<AdminAnswer> list_certificates(const AdminCluster& cluster,
                                       const AdminRequest& /*request*/) {
     TRY(const auto certificates, inspect_certificates(cluster));
     AdminAnswer answer;
-    answer.body["certificates"] = Json::arrayValue;
-    for (const auto& certificate : certificates) {
-        answer.body["certificates"].append(certificate_value(certificate));
-    }
+    answer.body["certificates"] = json_array(certificates, certificate_value);
     return answer;
 }
 

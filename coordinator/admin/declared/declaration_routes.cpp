@@ -91,9 +91,8 @@ Result<AdminAnswer> get_overrides(const AdminCluster& cluster, const AdminReques
     answer.body["declarations_outdated"] = state.record.standing == Standing::outdated;
     answer.body["overrides"] = Json::arrayValue;
     for (const auto& [name, description] : listed_overrides(state.record)) {
-        auto& entry = answer.body["overrides"].append(Json::objectValue);
-        entry["name"] = name;
-        entry["description"] = description;
+        answer.body["overrides"].append(
+            json_object({{"name", name}, {"description", description}}));
     }
     return answer;
 }

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/admin/cluster_kafka.hpp"
 #include "coordinator/admin/guarded_request.hpp"
@@ -28,10 +29,7 @@ Result<AdminAnswer> get_group_settings(const AdminCluster& cluster, const AdminR
     TRY(const auto settings, settings_of_group(kafka, group));
     AdminAnswer answer;
     answer.body["group"] = group;
-    answer.body["settings"] = Json::arrayValue;
-    for (const auto& entry : settings) {
-        answer.body["settings"].append(config_entry_json(entry));
-    }
+    answer.body["settings"] = json_array(settings, config_entry_json);
     return answer;
 }
 

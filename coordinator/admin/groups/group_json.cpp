@@ -6,12 +6,11 @@
 #include <tuple>
 #include <utility>
 
+#include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
+
 namespace ballast {
 namespace {
-
-Json::Value offset_or_null(const std::optional<std::int64_t>& number) {
-    return number ? Json::Value(Json::Int64{*number}) : Json::Value();
-}
 
 // Java writes an address with its name, which is empty, in front.
 std::string host_of(const kafka::GroupMember& member) {
@@ -41,10 +40,10 @@ Json::Value group_partition_json(const GroupPartition& partition) {
     Json::Value out;
     out["topic"] = partition.topic;
     out["partition"] = partition.partition;
-    out["current_offset"] = offset_or_null(partition.committed);
-    out["log_start_offset"] = offset_or_null(partition.start);
-    out["log_end_offset"] = offset_or_null(partition.end);
-    out["lag"] = offset_or_null(lag_of(partition).records);
+    out["current_offset"] = or_null(partition.committed);
+    out["log_start_offset"] = or_null(partition.start);
+    out["log_end_offset"] = or_null(partition.end);
+    out["lag"] = or_null(lag_of(partition).records);
     out["member"] = partition.member;
     out["problem"] = partition.problem;
     out["members"] = Json::arrayValue;
@@ -61,26 +60,21 @@ Json::Value group_partition_json(const GroupPartition& partition) {
 
 Json::Value group_summary_json(const Group& group) {
     const auto lag = lag_of(group);
-    Json::Value out;
-    out["name"] = group.name;
-    out["state"] = group.state;
-    out["protocol_type"] = group.protocol_type;
-    out["coordinator"] = group.coordinator;
-    out["lag"] = offset_or_null(lag.records);
-    out["lag_known"] = !lag.unknown && !lag.more;
-    out["lag_unavailable"] = lag.unknown;
-    out["type"] = std::string(to_string(group.type));
-    out["members"] = Json::Int64{std::ssize(group.members)};
-    return out;
+    return json_object({{"name", group.name},
+                        {"state", group.state},
+                        {"protocol_type", group.protocol_type},
+                        {"coordinator", group.coordinator},
+                        {"lag", or_null(lag.records)},
+                        {"lag_known", !lag.unknown && !lag.more},
+                        {"lag_unavailable", lag.unknown},
+                        {"type", std::string(to_string(group.type))},
+                        {"members", Json::Int64{std::ssize(group.members)}}});
 }
 
 Json::Value group_json(const Group& group, const GroupPartitionPage& page) {
     auto out = group_summary_json(group);
     out["assignor"] = group.assignor;
-    out["members"] = Json::arrayValue;
-    for (const auto& member : group.members) {
-        out["members"].append(group_member_json(member));
-    }
+    out["members"] = json_array(group.members, group_member_json);
     out["partitions"] = Json::arrayValue;
     out["next"] = Json::Value();
     const GroupPartition* last = nullptr;
@@ -110,7 +104,7 @@ Json::Value reset_json(const std::string& group, const std::vector<OffsetMove>& 
         Json::Value entry;
         entry["topic"] = move.topic;
         entry["partition"] = move.partition;
-        entry["from"] = offset_or_null(move.from);
+        entry["from"] = or_null(move.from);
         entry["to"] = Json::Int64{move.to};
         if (move.from_in_log) {
             entry["from_in_log"] = Json::Int64{*move.from_in_log};

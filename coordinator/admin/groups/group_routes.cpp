@@ -222,11 +222,9 @@ Result<AdminAnswer> post_group_reset(const AdminCluster& cluster, const AdminReq
 }
 
 Json::Value deletion_json(const Group& group, bool done) {
-    Json::Value out;
-    out["group"] = group.name;
-    out["deleted"] = done;
-    out["partition_count"] = Json::Int64{std::ssize(group.partitions)};
-    return out;
+    return json_object({{"group", group.name},
+                        {"deleted", done},
+                        {"partition_count", Json::Int64{std::ssize(group.partitions)}}});
 }
 
 Result<AdminAnswer> plan_group_deletion(const AdminCluster& cluster, const AdminRequest& request) {

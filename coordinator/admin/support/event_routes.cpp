@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/agent_api/at_once.hpp"
+#include "common/base/json.hpp"
 #include "coordinator/admin/support/agent_log_source.hpp"
 #include "coordinator/admin/support/event_file_source.hpp"
 #include "coordinator/admin/support/log_entry.hpp"
@@ -59,15 +60,14 @@ class NewestEvents {
         Json::Value out(Json::arrayValue);
         for (const auto& [time, event] : events_) {
             const auto& [node, line] = event;
-            auto& entry = out.append(Json::objectValue);
-            entry["ts"] = time;
-            entry["node"] = node;
-            entry["level"] = line.level;
-            entry["kind"] = line.kind;
-            entry["state"] = line.state;
-            entry["code"] = line.code;
-            entry["message"] = line.message;
-            entry["by"] = line.by;
+            out.append(json_object({{"ts", time},
+                                    {"node", node},
+                                    {"level", line.level},
+                                    {"kind", line.kind},
+                                    {"state", line.state},
+                                    {"code", line.code},
+                                    {"message", line.message},
+                                    {"by", line.by}}));
         }
         return out;
     }
@@ -105,9 +105,8 @@ Result<AdminAnswer> get_cluster_events(const AdminCluster& cluster, const AdminR
             if (answers[i]) {
                 LineSplitter().feed(*answers[i], events.reader_of(batch[i].name));
             } else {
-                auto& entry = missing.append(Json::objectValue);
-                entry["node"] = batch[i].name;
-                entry["reason"] = answers[i].error().message;
+                missing.append(
+                    json_object({{"node", batch[i].name}, {"reason", answers[i].error().message}}));
             }
         }
     }

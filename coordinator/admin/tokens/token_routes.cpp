@@ -6,6 +6,7 @@
 #include "common/base/bytes.hpp"
 #include "common/base/clock.hpp"
 #include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/admin/admin_route.hpp"
 #include "coordinator/admin/tokens/named_tokens.hpp"
@@ -95,10 +96,7 @@ Result<AdminAnswer> list_tokens(const AdminCluster& cluster, const AdminRequest&
     TRY(auto tokens, read_named_tokens(cluster.folder));
     std::ranges::sort(tokens, {}, &NamedToken::name);
     AdminAnswer answer;
-    answer.body["tokens"] = Json::arrayValue;
-    for (const auto& token : tokens) {
-        answer.body["tokens"].append(describe_token(token));
-    }
+    answer.body["tokens"] = json_array(tokens, describe_token);
     return answer;
 }
 

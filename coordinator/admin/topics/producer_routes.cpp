@@ -1,6 +1,7 @@
 #include "coordinator/admin/topics/producer_routes.hpp"
 
 #include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 #include "coordinator/admin/topics/partition_logs.hpp"
 #include "coordinator/admin/topics/topic_client.hpp"
 
@@ -15,10 +16,7 @@ Json::Value partition_producers_json(const PartitionTransactions& partition) {
         partition.producer_ids ? Json::Value(Json::Int64{*partition.producer_ids}) : Json::Value();
     out["open_transactions"] =
         partition.producer_ids ? Json::Value(Json::Int64{partition.open_count}) : Json::Value();
-    out["transactions"] = Json::arrayValue;
-    for (const auto& transaction : partition.open) {
-        out["transactions"].append(open_transaction_json(transaction));
-    }
+    out["transactions"] = json_array(partition.open, open_transaction_json);
     out["problem"] = partition.problem ? partition.problem->message : "";
     return out;
 }

@@ -4,19 +4,12 @@
 #include <utility>
 
 #include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 #include "common/base/setting_value.hpp"
 #include "common/document/secrets.hpp"
 
 namespace ballast {
 namespace {
-
-Json::Value broker_id_array(const std::vector<std::int32_t>& ids) {
-    Json::Value out(Json::arrayValue);
-    for (const auto id : ids) {
-        out.append(id);
-    }
-    return out;
-}
 
 bool is_wanted(const kafka::Partition& partition, std::optional<int> min_isr,
                const PartitionFilter& filter) {
@@ -82,12 +75,10 @@ Json::Value config_entry_json(const kafka::ConfigEntry& entry) {
 
 Json::Value topic_summary_json(const kafka::Topic& topic,
                                const kafka::ReplicationFactors& targets) {
-    Json::Value out;
-    out["name"] = topic.name;
-    out["partitions"] = Json::Int64{std::ssize(topic.partitions)};
-    out["replication_factor"] = kafka::replication_factor(topic, targets);
-    out["internal"] = kafka::is_internal(topic);
-    return out;
+    return json_object({{"name", topic.name},
+                        {"partitions", Json::Int64{std::ssize(topic.partitions)}},
+                        {"replication_factor", kafka::replication_factor(topic, targets)},
+                        {"internal", kafka::is_internal(topic)}});
 }
 
 Json::Value topic_json(const TopicDescription& description, const PartitionFilter& filter,
@@ -104,9 +95,9 @@ Json::Value topic_json(const TopicDescription& description, const PartitionFilte
         Json::Value entry;
         entry["id"] = partition.index;
         entry["leader"] = partition.leader;
-        entry["replicas"] = broker_id_array(partition.replicas);
-        entry["isr"] = broker_id_array(partition.isr);
-        entry["min_isr"] = min_isr ? Json::Value(*min_isr) : Json::Value();
+        entry["replicas"] = json_array(partition.replicas);
+        entry["isr"] = json_array(partition.isr);
+        entry["min_isr"] = or_null(min_isr);
         add_log_members(logs, partition.index, entry);
         out["partitions"].append(std::move(entry));
     }
@@ -114,10 +105,7 @@ Json::Value topic_json(const TopicDescription& description, const PartitionFilte
     for (const auto& [name, value] : description.config) {
         out["config"][name] = value;
     }
-    out["settings"] = Json::arrayValue;
-    for (const auto& entry : description.settings) {
-        out["settings"].append(config_entry_json(entry));
-    }
+    out["settings"] = json_array(description.settings, config_entry_json);
     out["config_error"] = description.config_failure;
     return out;
 }
@@ -128,14 +116,10 @@ Json::Value topic_change_json(const std::string& topic, const TopicChange& chang
     out["altered"] = done;
     out["partitions"]["from"] = change.partitions_from;
     out["partitions"]["to"] = change.partitions_to;
-    out["config"] = Json::arrayValue;
-    for (const auto& setting : change.settings) {
-        Json::Value entry;
-        entry["name"] = setting.name;
-        entry["from"] = setting.from;
-        entry["to"] = setting.to ? Json::Value(*setting.to) : Json::Value();
-        out["config"].append(std::move(entry));
-    }
+    out["config"] = json_array(change.settings, [](const auto& setting) {
+        return json_object(
+            {{"name", setting.name}, {"from", setting.from}, {"to", or_null(setting.to)}});
+    });
     out["summary"] = text_array(describe_topic_change(change));
     return out;
 }

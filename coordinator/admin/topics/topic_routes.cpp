@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 #include "common/base/kafka_names.hpp"
 #include "common/base/plural.hpp"
 #include "common/base/text.hpp"
@@ -102,10 +103,8 @@ Result<AdminAnswer> get_topic_list(const AdminCluster& cluster, const AdminReque
     AdminAnswer answer;
     answer.body["warnings"] = Json::arrayValue;
     const auto targets = target_factors(cluster, client, page, answer.body["warnings"]);
-    answer.body["topics"] = Json::arrayValue;
-    for (const auto& topic : page) {
-        answer.body["topics"].append(topic_summary_json(topic, targets));
-    }
+    answer.body["topics"] =
+        json_array(page, [&](const auto& topic) { return topic_summary_json(topic, targets); });
     const bool is_last = std::ssize(page) == topics.end() - first;
     answer.body["next"] = is_last ? Json::Value() : Json::Value(page.back().name);
     return answer;

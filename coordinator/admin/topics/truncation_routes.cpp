@@ -1,5 +1,6 @@
 #include "coordinator/admin/topics/truncation_routes.hpp"
 
+#include "common/base/json.hpp"
 #include "common/base/json_null.hpp"
 #include "common/base/plural.hpp"
 #include "common/base/text.hpp"
@@ -183,9 +184,7 @@ void add_affected_groups(const AdminCluster& cluster, const guard::Truncation& c
     out["groups"] = Json::arrayValue;
     for (const auto& group : std::move(groups).value_or(std::vector<Group>())) {
         if (const auto unread = unread_records(group, change, logs); unread > 0) {
-            auto& entry = out["groups"].append(Json::objectValue);
-            entry["name"] = group.name;
-            entry["unread"] = unread;
+            out["groups"].append(json_object({{"name", group.name}, {"unread", unread}}));
         }
     }
 }

@@ -175,12 +175,10 @@ Result<AdminAnswer> import_secrets(const AdminCluster& cluster, const AdminReque
     answer.body["items"] = Json::Value(Json::arrayValue);
     const auto is_added = [&](const char* kind, const std::string& name,
                               const ImportVerdict& verdict) {
-        Json::Value item;
-        item["kind"] = kind;
-        item["name"] = name;
-        item["result"] = std::string(verdict.result);
-        item["reason"] = verdict.reason;
-        answer.body["items"].append(std::move(item));
+        answer.body["items"].append(json_object({{"kind", kind},
+                                                 {"name", name},
+                                                 {"result", std::string(verdict.result)},
+                                                 {"reason", verdict.reason}}));
         return verdict.result == kImported;
     };
     bool adds_key = false;

@@ -2,6 +2,7 @@
 
 #include "common/base/display_width.hpp"
 #include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 #include "common/cluster/plugins.hpp"
 #include "common/document/document.hpp"
 #include "coordinator/cli/config/document_check.hpp"
@@ -39,11 +40,7 @@ Json::Value to_answer(const Problem& problem) {
 }
 
 Json::Value to_answers(const std::vector<Problem>& problems) {
-    Json::Value list(Json::arrayValue);
-    for (const Problem& problem : problems) {
-        list.append(to_answer(problem));
-    }
-    return list;
+    return json_array(problems, [](const Problem& problem) { return to_answer(problem); });
 }
 
 Json::Value validation(const CheckedDocument& checked) {

@@ -87,12 +87,10 @@ Result<Json::Value> ask_or_wait(const MaintenanceClient& client, const Json::Val
                    answer.error().kind != ErrorKind::timed_out)) {
         return answer;
     }
-    Json::Value waiting;
-    waiting["operation"] = body.get("operation", "");
-    waiting["state"] = "waiting";
-    waiting["message"] = "the coordinator is not responding: " + answer.error().message;
-    waiting["unreachable"] = true;
-    return waiting;
+    return json_object({{"operation", body.get("operation", "")},
+                        {"state", "waiting"},
+                        {"message", "the coordinator is not responding: " + answer.error().message},
+                        {"unreachable", true}});
 }
 
 Json::Value maintenance_request(const char* action) {

@@ -47,15 +47,13 @@ std::string in_words(const InstalledMachine& made) {
 }
 
 Json::Value installed_result(const InstalledMachine& made) {
-    Json::Value out;
-    out["dir"] = made.home.string();
-    out["started"] = text_array(made.started);
-    out["removed"] = text_array(made.ended);
-    out["in_cluster"] = made.has_part;
-    out["systemd"] = made.kept_by_systemd;
-    out["generation"] = Json::Int64{made.generation};
-    out["needs_restart"] = text_array(made.outdated);
-    return out;
+    return json_object({{"dir", made.home.string()},
+                        {"started", text_array(made.started)},
+                        {"removed", text_array(made.ended)},
+                        {"in_cluster", made.has_part},
+                        {"systemd", made.kept_by_systemd},
+                        {"generation", Json::Int64{made.generation}},
+                        {"needs_restart", text_array(made.outdated)}});
 }
 
 Result<document::Document> ask_in_force(const ClusterFolder& folder) {

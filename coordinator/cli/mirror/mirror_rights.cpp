@@ -1,5 +1,6 @@
 #include "coordinator/cli/mirror/mirror_rights.hpp"
 
+#include "common/base/json.hpp"
 #include "coordinator/cli/client/admin_call.hpp"
 
 namespace ballast::cli {
@@ -7,14 +8,12 @@ namespace {
 
 Json::Value mirror_acl(const std::string& user, const char* operation, const char* resource,
                        const std::string& name, const char* pattern = "LITERAL") {
-    Json::Value acl;
-    acl["principal"] = user;
-    acl["permission"] = "ALLOW";
-    acl["operation"] = operation;
-    acl["resource"] = resource;
-    acl["name"] = name;
-    acl["pattern"] = pattern;
-    return acl;
+    return json_object({{"principal", user},
+                        {"permission", "ALLOW"},
+                        {"operation", operation},
+                        {"resource", resource},
+                        {"name", name},
+                        {"pattern", pattern}});
 }
 
 Result<MirrorRights> review_mirror_acls(const ClusterChoice& choice, Json::Value acls) {

@@ -2,8 +2,7 @@
 
 #include <fmt/format.h>
 
-#include <utility>
-
+#include "common/base/json.hpp"
 #include "coordinator/admin/users/user_directory.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
@@ -34,10 +33,7 @@ Result<Json::Value> users_to_import(const ClusterFolder& folder,
     for (const auto& name : names) {
         TRY(const auto files, read_credential_files(users_folder(folder) / name));
         if (!files.empty()) {
-            Json::Value user;
-            user["name"] = name;
-            user["files"] = credential_files_json(files);
-            users.append(std::move(user));
+            users.append(json_object({{"name", name}, {"files", credential_files_json(files)}}));
         }
     }
     return users;

@@ -8,6 +8,7 @@
 
 #include "common/base/display_width.hpp"
 #include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/table.hpp"
 
@@ -51,13 +52,11 @@ Json::Value latency_members(const judge::Latencies& latencies) {
 }
 
 Json::Value stall_list(const std::vector<judge::Stall>& stalls) {
-    Json::Value list(Json::arrayValue);
-    for (const auto& stall : stalls) {
-        list.append(json_object({{"partition", stall.partition},
-                                 {"from", to_rfc3339(stall.from, true)},
-                                 {"ms", milliseconds(stall.length)}}));
-    }
-    return list;
+    return json_array(stalls, [](const auto& stall) {
+        return json_object({{"partition", stall.partition},
+                            {"from", to_rfc3339(stall.from, true)},
+                            {"ms", milliseconds(stall.length)}});
+    });
 }
 
 Json::Value period_answer(const judge::PeriodReport& period) {
@@ -80,26 +79,20 @@ Json::Value second_list(const std::vector<judge::Second>& all) {
 }
 
 Json::Value consumer_list(const std::vector<judge::ConsumerReport>& consumers) {
-    Json::Value list(Json::arrayValue);
-    for (const auto& consumer : consumers) {
-        list.append(json_object({{"name", consumer.name},
-                                 {"received", consumer.received},
-                                 {"missed", consumer.missed},
-                                 {"rebalances", consumer.rebalances},
-                                 {"longest_before_ms", milliseconds(consumer.before.longest)},
-                                 {"longest_ms", milliseconds(consumer.during.longest)}}));
-    }
-    return list;
+    return json_array(consumers, [](const auto& consumer) {
+        return json_object({{"name", consumer.name},
+                            {"received", consumer.received},
+                            {"missed", consumer.missed},
+                            {"rebalances", consumer.rebalances},
+                            {"longest_before_ms", milliseconds(consumer.before.longest)},
+                            {"longest_ms", milliseconds(consumer.during.longest)}});
+    });
 }
 
 Json::Value to_answer(const judge::Report& report) {
     Json::Value errors(Json::objectValue);
     for (const auto& [name, count] : report.errors) {
         errors[name] = count;
-    }
-    Json::Value unread(Json::arrayValue);
-    for (const auto partition : report.unread) {
-        unread.append(partition);
     }
     return json_object(
         {{"topic", report.topic},
@@ -112,7 +105,7 @@ Json::Value to_answer(const judge::Report& report) {
          {"lost", report.lost},
          {"duplicated", report.duplicated},
          {"reordered", report.reordered},
-         {"unread", std::move(unread)},
+         {"unread", json_array(report.unread)},
          {"not_judged", stall_list(report.not_judged)},
          {"before", period_answer(report.before)},
          {"during", period_answer(report.during)},

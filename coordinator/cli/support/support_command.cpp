@@ -1,3 +1,4 @@
+#include "common/base/json_array.hpp"
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/admin/support/agent_log_source.hpp"
 #include "coordinator/admin/support/collect_cluster.hpp"
@@ -60,13 +61,9 @@ int run_support(const Reader& read, const ClusterChoice& choice, Terminal& termi
     }
     auto& result = terminal.result();
     result["file"] = written->file.string();
-    result["nodes"] = Json::arrayValue;
-    for (const auto& node : chosen->nodes) {
-        result["nodes"].append(node.name);
-    }
-    result["unreachable"] = Json::arrayValue;
+    result["nodes"] = json_array(chosen->nodes, &NodeIdentity::name);
+    result["unreachable"] = json_array(written->unreachable);
     for (const auto& name : written->unreachable) {
-        result["unreachable"].append(name);
         print_warning(terminal,
                       name + " is unreachable, so the bundle has only its files on this host");
     }

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/base/display_width.hpp"
+#include "common/base/json_array.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/guard/effect.hpp"
 
@@ -49,11 +50,7 @@ Json::Value pick_members(const Json::Value& object, std::initializer_list<const 
 }
 
 Json::Value pick_from_each(const Json::Value& array, std::initializer_list<const char*> names) {
-    Json::Value list(Json::arrayValue);
-    for (const auto& object : array) {
-        list.append(pick_members(object, names));
-    }
-    return list;
+    return json_array(array, [&](const auto& object) { return pick_members(object, names); });
 }
 
 std::string number_cell(const Json::Value& number) {
