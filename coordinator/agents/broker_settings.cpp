@@ -2,17 +2,15 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
-#include <boost/asio/steady_timer.hpp>
-#include <boost/asio/this_coro.hpp>
 #include <utility>
 
+#include "common/base/collect.hpp"
 #include "common/base/text.hpp"
 #include "common/kafka/describe_configs.hpp"
 #include "common/kafka/features.hpp"
 #include "common/kafka/incremental_alter_configs.hpp"
 #include "common/kafka/own_changes.hpp"
-#include "common/net/await.hpp"
+#include "common/net/pause.hpp"
 #include "coordinator/agents/broker_channel.hpp"
 #include "coordinator/agents/setting_rules.hpp"
 
@@ -200,8 +198,7 @@ net::awaitable<Result<SettingInForce>> read_setting(AskedAgent asked, std::strin
     CO_TRY(const auto found, co_await kafka.describe({name}, true));
     if (found.empty()) {
         CO_TRY(const auto all, co_await kafka.settings({}));
-        std::vector<std::string> names(all.size());
-        std::ranges::transform(all, names.begin(), &kafka::ConfigEntry::name);
+        const auto names = to_vector(all, &kafka::ConfigEntry::name);
         const auto near = nearest(name, names);
         co_return fail(ErrorKind::not_found,
                        fmt::format("Kafka has no setting {}{}", name,
@@ -260,14 +257,12 @@ net::awaitable<Result<void>> set_cluster_value(AskedAgent asked, BrokerSetting s
     Conversation kafka(asked);
     CO_TRY_VOID(co_await kafka.begin());
     CO_TRY_VOID(co_await kafka.change(settings, Reach::all_brokers));
-    net::steady_timer pause(co_await net::this_coro::executor);
     for (auto left = asked.limit / kAskAgain; left > 0; --left) {
         CO_TRY(const auto entries, co_await kafka.settings(settings));
         if (cluster_value(entries, setting.name) == setting.value) {
             co_return Result<void>{};
         }
-        pause.expires_after(kAskAgain);
-        (void)co_await pause.async_wait(kAwait);
+        co_await async_pause(kAskAgain);
     }
     co_return fail(ErrorKind::timed_out, "the broker does not report the change yet");
 }

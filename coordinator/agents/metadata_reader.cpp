@@ -3,8 +3,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
+#include "common/base/collect.hpp"
 #include "common/kafka/describe_quorum.hpp"
 #include "coordinator/agents/broker_channel.hpp"
 #include "coordinator/agents/controller_links.hpp"
@@ -76,11 +78,7 @@ std::vector<std::int32_t> brokers_to_ask(std::span<const NodeView> nodes,
         ranked.emplace_back(rank, node.id);
     }
     std::ranges::sort(ranked);
-    std::vector<std::int32_t> ids;
-    for (const auto& [rank, id] : ranked) {
-        ids.push_back(id);
-    }
-    return ids;
+    return to_vector(std::views::values(ranked));
 }
 
 // The way to one broker, which understands what it said when it was asked first.
@@ -115,11 +113,7 @@ void MetadataReader::set_agents(std::map<std::int32_t, agent_api::Agent*> agents
 
 std::vector<std::int32_t> MetadataReader::shunned_now() {
     std::erase_if(shunned_, [now = clock_.steady()](const auto& one) { return one.second <= now; });
-    std::vector<std::int32_t> ids;
-    for (const auto& [id, until] : shunned_) {
-        ids.push_back(id);
-    }
-    return ids;
+    return to_vector(std::views::keys(shunned_));
 }
 
 net::awaitable<void> MetadataReader::take(std::span<const NodeView> nodes, KafkaView& view) {

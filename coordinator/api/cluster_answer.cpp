@@ -1,8 +1,8 @@
 #include <json/value.h>
 
 #include <algorithm>
-#include <set>
 
+#include "common/base/collect.hpp"
 #include "coordinator/api/answers.hpp"
 #include "coordinator/api/json_parts.hpp"
 #include "coordinator/plan/ensemble.hpp"
@@ -63,10 +63,7 @@ Json::Value members_value(const ClusterView& view, Role role) {
 }
 
 Json::Value racks_value(const ClusterView& view) {
-    std::set<std::string> racks;
-    for (const auto& node : view.nodes) {
-        racks.insert(node.rack);
-    }
+    auto racks = to_set(view.nodes, &NodeView::rack);
     for (const auto& broker : view.kafka.brokers) {
         racks.insert(broker.rack);
     }

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "common/base/bytes.hpp"
+#include "common/base/collect.hpp"
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
@@ -99,10 +100,7 @@ Result<std::vector<Token>> parse_tokens(std::string_view text) {
     if (tokens.empty()) {
         return fail(ErrorKind::invalid, "the file contains no token");
     }
-    std::vector<std::string> digests;
-    for (const auto& token : tokens) {
-        digests.push_back(token.digest);
-    }
+    auto digests = to_vector(tokens, &Token::digest);
     std::ranges::sort(digests);
     if (std::ranges::adjacent_find(digests) != digests.end()) {
         return fail(ErrorKind::invalid, "the file contains the same token twice");

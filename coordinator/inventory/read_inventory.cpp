@@ -3,9 +3,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
-#include <vector>
 
+#include "common/base/collect.hpp"
 #include "common/kafka/broker_questions.hpp"
 #include "common/kafka/canary_topic_name.hpp"
 #include "common/kafka/describe_configs.hpp"
@@ -51,10 +52,7 @@ std::map<std::string, std::string> settings_from(const kafka::ResourceConfig& re
 
 net::awaitable<Result<void>> read_topic_configs(kafka::Exchange& exchange, kafka::CallLimit limit,
                                                 std::map<std::string, InventoryTopic>& topics) {
-    std::vector<std::string> names;
-    for (const auto& [name, topic] : topics) {
-        names.push_back(name);
-    }
+    const auto names = to_vector(std::views::keys(topics));
     for (std::size_t begin = 0; begin < names.size(); begin += kTopicsAtOnce) {
         kafka::DescribeConfigs request;
         for (auto i = begin; i < std::min(begin + kTopicsAtOnce, names.size()); ++i) {

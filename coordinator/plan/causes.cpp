@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "common/agent_api/symptoms.hpp"
+#include "common/base/collect.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/lost_majority.hpp"
@@ -156,11 +157,7 @@ class CauseFinder {
     }
 
     CauseIndex of_all_brokers() const {
-        std::vector<std::string> names;
-        for (const auto* const node : nodes_of(view_, Role::kafka)) {
-            names.push_back(node->name);
-        }
-        return of_all(names);
+        return of_all(to_vector(nodes_of(view_, Role::kafka), &NodeView::name));
     }
 
     CauseIndex of_lost_majority() const {

@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <numeric>
 #include <optional>
+#include <ranges>
 #include <utility>
 
+#include "common/base/collect.hpp"
 #include "coordinator/plan/leader_balance.hpp"
 #include "coordinator/plan/replica_stock.hpp"
 #include "coordinator/plan/working_assignment.hpp"
@@ -234,11 +236,7 @@ class ReplicaMover {
             return one_is_near != other_is_near ? one_is_near
                                                 : (fullest ? one > other : one < other);
         });
-        std::vector<BrokerIndex> out;
-        for (const auto& [part, broker] : found) {
-            out.push_back(broker);
-        }
-        return out;
+        return to_vector(std::views::values(found));
     }
 
     bool fill(BrokerIndex to, ReplicaStock& stock) {

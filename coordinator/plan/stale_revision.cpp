@@ -2,9 +2,8 @@
 
 #include <fmt/format.h>
 
-#include <set>
-
 #include <algorithm>
+#include "common/base/collect.hpp"
 #include "common/base/text.hpp"
 
 namespace ballast::coordinator {
@@ -34,10 +33,7 @@ Result<std::vector<document::Document>> stored_history(const std::vector<Revisio
 
 std::vector<std::string> overwritten_changes(const std::vector<document::Document>& history,
                                              const document::Document& wanted) {
-    std::set<std::string> touched;
-    for (const auto& change : document::changes(history.back(), wanted)) {
-        touched.insert(change.key);
-    }
+    auto touched = to_set(document::changes(history.back(), wanted), &document::Change::key);
     std::vector<std::string> changes;
     for (auto newer = history.size() - 1; newer > 0; --newer) {
         for (const auto& change : document::changes(history[newer - 1], history[newer])) {

@@ -7,6 +7,7 @@
 #include <string>
 #include <utility>
 
+#include "common/base/collect.hpp"
 #include "common/base/text.hpp"
 #include "common/document/protocol_version.hpp"
 #include "common/kafka/canary_topic_name.hpp"
@@ -121,10 +122,7 @@ std::vector<Finding> stray_findings(const ClusterView& view) {
         settings.push_back("kafka.config." + setting.first);
     }
     if (!settings.empty()) {
-        std::vector<std::string> brokers;
-        for (const auto* const broker : nodes_of(view, Role::kafka)) {
-            brokers.push_back(broker->name);
-        }
+        const auto brokers = to_vector(nodes_of(view, Role::kafka), &NodeView::name);
         findings.push_back(stray_finding(brokers, settings));
     }
     return findings;

@@ -3,14 +3,12 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <boost/asio/as_tuple.hpp>
-#include <boost/asio/steady_timer.hpp>
-#include <boost/asio/this_coro.hpp>
-#include <boost/asio/use_awaitable.hpp>
 
+#include "common/base/collect.hpp"
 #include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "common/net/blocking.hpp"
+#include "common/net/pause.hpp"
 #include "coordinator/admin/cluster_kafka.hpp"
 #include "coordinator/admin/declared/declaration_pass.hpp"
 #include "coordinator/admin/declared/folder_store.hpp"
@@ -155,8 +153,7 @@ std::string event_of_pass(const DeclarationReport& report) {
     if (report.done.empty() || report.is_outdated) {
         return {};
     }
-    std::vector<std::string> warnings;
-    std::ranges::transform(report.effects, std::back_inserter(warnings), &guard::Effect::message);
+    const auto warnings = to_vector(report.effects, &guard::Effect::message);
     return "applied declarations: " + summary_of(report.done) +
            (warnings.empty() ? "" : ". Warning: " + summary_of(warnings));
 }
@@ -213,7 +210,6 @@ net::awaitable<void> keep_declarations(DeclarationParts parts) {
         upkeep.views.own().awaits_acls = true;
         upkeep.set_notices({pending_notice(why, Notice::Outlook::retried)});
     };
-    net::steady_timer pause(co_await net::this_coro::executor);
     std::optional<std::string> seen;
     std::optional<SteadyTime> first_response;  // of Kafka
     PassSchedule schedule;
@@ -249,8 +245,7 @@ net::awaitable<void> keep_declarations(DeclarationParts parts) {
                 schedule.note(outcome, upkeep.clock.steady());
             }
         }
-        pause.expires_after(kFilePeriod);
-        (void)co_await pause.async_wait(net::as_tuple(net::use_awaitable));
+        co_await async_pause(kFilePeriod);
     }
 }
 

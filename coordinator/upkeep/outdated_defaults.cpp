@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 
+#include "common/base/collect.hpp"
 #include "common/base/text.hpp"
 
 namespace ballast::coordinator {
@@ -35,11 +36,7 @@ int running_factor(const BrokerConfigs& broker, const document::Kafka& kafka, in
 }
 
 Notice outdated_notice(const std::vector<OutdatedDefaults::Node>& nodes, int fitting) {
-    std::vector<std::string> names;
-    names.reserve(nodes.size());
-    for (const auto& node : nodes) {
-        names.push_back(node.name);
-    }
+    const auto names = to_vector(nodes, &OutdatedDefaults::Node::name);
     const int running = nodes.front().factor;
     return {.code = "DEFAULTS_OUTDATED",
             .message = fmt::format(

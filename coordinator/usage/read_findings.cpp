@@ -10,6 +10,7 @@
 #include <tuple>
 
 #include "common/agent_api/symptoms.hpp"
+#include "common/base/collect.hpp"
 #include "coordinator/plan/evidence.hpp"
 
 namespace ballast::coordinator {
@@ -49,10 +50,8 @@ bool affects_clients(const ReadFailure& failure) {
 
 std::string name_objects(std::span<const ReadFailure> failures) {
     constexpr std::size_t kNamed = 3;
-    std::vector<std::string_view> names;
-    for (const auto& failure : failures.first(std::min(failures.size(), kNamed))) {
-        names.push_back(failure.object);
-    }
+    const auto names =
+        to_vector(failures.first(std::min(failures.size(), kNamed)), &ReadFailure::object);
     return fmt::format(
         "{}{}", fmt::join(names, ", "),
         failures.size() > kNamed ? fmt::format(" and {} more", failures.size() - kNamed) : "");

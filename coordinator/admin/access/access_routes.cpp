@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "common/base/collect.hpp"
 #include "common/base/json.hpp"
 #include "common/base/json_null.hpp"
 #include "common/base/text.hpp"
@@ -71,10 +72,8 @@ Result<AdminAnswer> change_acls(const AdminCluster& cluster, const AdminRequest&
         make_requested_changes(cluster, kafka, request, {.acls = {change}}, !applies));
     const auto* const verb = change.added.empty() ? "removed" : "created";
     const auto& acls = change.added.empty() ? change.removed : change.added;
-    std::vector<std::string> described;
-    for (const auto& acl : std::span(acls).first(std::min(acls.size(), kMostInEvent))) {
-        described.push_back(describe_acl(acl));
-    }
+    auto described =
+        to_vector(std::span(acls).first(std::min(acls.size(), kMostInEvent)), describe_acl);
     if (acls.size() > kMostInEvent) {
         described.push_back(fmt::format("and {} more", acls.size() - kMostInEvent));
     }

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <map>
 
+#include "common/base/collect.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/admin/declared/entry_marks.hpp"
 #include "coordinator/guard/acl_checks.hpp"
@@ -17,10 +18,7 @@ namespace {
 using kafka::Acl;
 
 std::string access_code(const AppliedRecord& record, const guard::Effects& effects) {
-    std::set<std::string> ids;
-    for (const auto& effect : effects) {
-        ids.insert(effect.id());
-    }
+    const auto ids = to_set(effects, &guard::Effect::id);
     const guard::Effect all{.to = join(std::vector(ids.begin(), ids.end()), " ")};
     return document::kAccessMark + unused_code(record, document::kAccessMark, all);
 }
@@ -168,11 +166,7 @@ class PartialChange {
 
 std::set<std::string> unconfirmed_acls(const guard::AclChange& change,
                                        const guard::Consent& consent) {
-    std::set<std::string> described;
-    for (const auto& effect : guard::unconfirmed(effects_of(change), consent)) {
-        described.insert(effect.key);
-    }
-    return described;
+    return to_set(guard::unconfirmed(effects_of(change), consent), &guard::Effect::key);
 }
 
 }  // namespace

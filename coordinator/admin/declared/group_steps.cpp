@@ -1,5 +1,6 @@
 #include "coordinator/admin/declared/group_steps.hpp"
 
+#include "common/base/collect.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/admin/declared/declared_values.hpp"
 #include "coordinator/admin/declared/topic_plan.hpp"
@@ -115,10 +116,7 @@ Result<bool> plan_group(PassSteps& steps, const document::DeclaredGroup& group,
 
 std::set<std::string> plan_group_steps(PassSteps& steps, const document::Declarations& declared,
                                        bool is_new_file) {
-    std::set<std::string> names;
-    for (const auto& group : declared.groups) {
-        names.insert(group.name);
-    }
+    auto names = to_set(declared.groups, &document::DeclaredGroup::name);
     std::erase_if(steps.record().objects.groups,
                   [&](const auto& group) { return !names.contains(group.first); });
     if (names.empty()) {

@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 
+#include "common/base/collect.hpp"
 #include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "common/kafka/delete_groups.hpp"
@@ -18,7 +19,6 @@
 
 namespace ballast {
 
-namespace net = boost::asio;
 using kafka::ApiKey;
 
 namespace {
@@ -88,8 +88,7 @@ Result<std::vector<GroupPartition>> chosen(AskedBrokers& brokers, const Group& g
     for (const auto& partition : group.partitions) {
         known[{partition.topic, partition.partition}] = &partition;
     }
-    std::vector<std::string> names;
-    std::ranges::transform(topics, std::back_inserter(names), &ResetTopic::topic);
+    const auto names = to_vector(topics, &ResetTopic::topic);
     TRY(const auto metadata, read_topics(brokers, names));
     for (const auto& wanted : topics) {
         const auto topic = std::ranges::find(metadata.topics, wanted.topic, &kafka::Topic::name);
@@ -165,10 +164,7 @@ Result<std::vector<LogRange>> read_log_ranges(AskedBrokers& brokers,
 Result<void> include_records_of_unknown_age(AskedBrokers& brokers,
                                             const std::vector<GroupPartition>& partitions,
                                             std::vector<LogRange>& ranges) {
-    std::set<std::string> names;
-    for (const auto& partition : partitions) {
-        names.insert(partition.topic);
-    }
+    const auto names = to_set(partitions, &GroupPartition::topic);
     TRY(const auto metadata, read_topics(brokers, {names.begin(), names.end()}));
     std::map<std::pair<std::string_view, std::int32_t>, std::int32_t> leaders;
     for (const auto& topic : metadata.topics) {

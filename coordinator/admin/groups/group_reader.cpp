@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <iterator>
 #include <map>
-#include <set>
 
 #include "common/base/clock.hpp"
+#include "common/base/collect.hpp"
 #include "common/base/text.hpp"
 #include "common/base/utf8.hpp"
 #include "coordinator/admin/groups/coordinator_checks.hpp"
@@ -134,9 +134,7 @@ Result<AskedBrokers::List> GroupReader::find_coordinators() {
         return fail(ErrorKind::unreachable, fmt::format("{}: {}", kOffsetsTopic, code), code);
     }
     offsets_ = *topic;
-    std::set<std::int32_t> leaders;
-    std::ranges::transform(topic->partitions, std::inserter(leaders, leaders.end()),
-                           &kafka::Partition::leader);
+    const auto leaders = to_set(topic->partitions, &kafka::Partition::leader);
     if (leaders.contains(-1)) {
         gaps_.push_back(
             fmt::format("{} of the {} partitions of {} have no leader, so the groups stored in "

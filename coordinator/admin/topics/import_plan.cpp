@@ -3,8 +3,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
+#include "common/base/collect.hpp"
+#include "common/base/json.hpp"
 #include "common/base/plural.hpp"
 #include "common/document/secrets.hpp"
 #include "coordinator/admin/groups/group_alteration.hpp"
@@ -58,10 +61,7 @@ Result<ChangeSet> import_change_set(KafkaAdmin& kafka, const coordinator::Invent
             TRY(set.brokers.front().lagging, lagging_with_default_minimum(kafka, present));
         }
     }
-    std::vector<std::string> groups;
-    for (const auto& entry : changes.groups) {
-        groups.push_back(entry.first);
-    }
+    const auto groups = to_vector(std::views::keys(changes.groups));
     if (!groups.empty()) {
         TRY(auto settings, kafka.read_groups(groups));
         for (const auto& [name, wanted] : changes.groups) {
@@ -165,11 +165,9 @@ Json::Value import_json(const coordinator::InventoryChanges& changes,
         json[list] = Json::arrayValue;
     }
     for (const auto& [name, topic] : changes.new_topics) {
-        Json::Value entry;
-        entry["name"] = name;
-        entry["partitions"] = topic.partitions;
-        entry["replication_factor"] = topic.replicas;
-        json["create_topics"].append(std::move(entry));
+        json["create_topics"].append(json_object({{"name", name},
+                                                  {"partitions", topic.partitions},
+                                                  {"replication_factor", topic.replicas}}));
     }
     for (const auto& change : plans) {
         Json::Value entry;

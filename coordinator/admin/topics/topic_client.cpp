@@ -4,10 +4,10 @@
 
 #include <algorithm>
 #include <iterator>
-#include <set>
 #include <utility>
 
 #include "common/base/clock.hpp"
+#include "common/base/collect.hpp"
 #include "common/kafka/broker_questions.hpp"
 #include "common/kafka/canary_topic_name.hpp"
 #include "common/kafka/create_partitions.hpp"
@@ -214,10 +214,7 @@ Result<void> TopicClient::add_config(TopicDescription& description) {
             description.config[entry.name] = entry.value.value_or("");
         }
     }
-    std::set<std::int32_t> leaders;
-    for (const auto& partition : description.topic.partitions) {
-        leaders.insert(partition.leader);
-    }
+    auto leaders = to_set(description.topic.partitions, &kafka::Partition::leader);
     leaders.erase(-1);
     if (description.config.contains(coordinator::kMinIsrKey)) {
         const auto own = coordinator::min_isr_in(answer->front());

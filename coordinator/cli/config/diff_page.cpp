@@ -4,8 +4,8 @@
 #include <json/value.h>
 
 #include <utility>
-#include <vector>
 
+#include "common/base/collect.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/cli/config/declaration_apply.hpp"
@@ -16,10 +16,7 @@ namespace ballast::cli {
 namespace {
 
 std::string consequences(const Json::Value& change) {
-    std::vector<std::string> listeners;
-    for (const auto& name : change["cuts_off"]) {
-        listeners.push_back(name.asString());
-    }
+    const auto listeners = to_vector(change["cuts_off"], &Json::Value::asString);
     return fmt::format(
         "{}{}{}", change["may_lose_records"].asBool() ? "  (records may be lost)" : "",
         change["less_secure"].asBool() ? "  (less secure)" : "",

@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 #include <json/value.h>
 
+#include "common/base/collect.hpp"
 #include "common/base/display_width.hpp"
 #include "common/base/json.hpp"
 #include "common/base/plural.hpp"
@@ -133,7 +134,8 @@ class MirrorCommand {
             TRY(const auto checked, switchover.check_late_writes(*source));
             const bool is_refused = print_refusals(outcome_json(checked, name_),
                                                    "no: the source must not be retired yet\n");
-            terminal_.write(is_refused ? "" : "yes: this mirror's topics can be retired on the source\n");
+            terminal_.write(
+                is_refused ? "" : "yes: this mirror's topics can be retired on the source\n");
             return is_refused ? kExitRefused : kExitDone;
         }
         terminal_.write(fmt::format("checking that the source is not written for {}\n",
@@ -220,10 +222,7 @@ class MirrorCommand {
     }
 
     void print_groups(const Json::Value& groups) {
-        std::vector<std::string> names;
-        for (const auto& group : groups) {
-            names.push_back(group.asString());
-        }
+        const auto names = to_vector(groups, &Json::Value::asString);
         terminal_.result()["groups"] = groups;
         terminal_.write(fmt::format(
             "{}: {}\n", counted(names.size(), "consumer group"),

@@ -7,8 +7,10 @@
 
 #include "common/agent_api/at_once.hpp"
 #include "common/agent_api/stop_purpose.hpp"
+#include "common/base/collect.hpp"
 #include "common/base/display_width.hpp"
 #include "common/base/units.hpp"
+#include "common/cluster/version_floor.hpp"
 #include "coordinator/cli/node/node_result.hpp"
 #include "coordinator/cli/node/stop_check.hpp"
 #include "coordinator/cli/node/untouched.hpp"
@@ -165,7 +167,9 @@ class Orders {
             if (first) {
                 errand.before = report->incarnation;
                 errand.first_report = *report;
-                if (request_.verb == Verb::stop) {
+                // An agent below the floor refuses the member, but --force must still stop it.
+                if (request_.verb == Verb::stop &&
+                    check_version_floor({}, report->versions.agent, errand.order.node.deployment)) {
                     errand.order.command.stopped_for = "";
                 }
                 if (auto there = already_there(request_.verb, *report)) {
@@ -257,10 +261,7 @@ class Orders {
     void send() {
         auto open = pick();
         for (int attempt = 1; !open.empty(); ++attempt) {
-            std::vector<agent_api::NodeOrder> orders;
-            for (const Errand* errand : open) {
-                orders.push_back(errand->order);
-            }
+            const auto orders = to_vector(open, &Errand::order);
             const auto answers = agent_api::give_orders(ports_.agents, orders);
             std::vector<Errand*> again;
             for (std::size_t i = 0; i < open.size(); ++i) {

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "common/base/collect.hpp"
 #include "common/base/display_width.hpp"
 #include "common/base/plural.hpp"
 #include "common/base/units.hpp"
@@ -18,10 +19,7 @@ namespace ballast::cli {
 namespace {
 
 std::string ids(const Json::Value& array) {
-    std::vector<int> numbers;
-    for (const auto& id : array) {
-        numbers.push_back(id.asInt());
-    }
+    const auto numbers = to_vector(array, &Json::Value::asInt);
     return numbers.empty() ? "-" : fmt::format("{}", fmt::join(numbers, ","));
 }
 

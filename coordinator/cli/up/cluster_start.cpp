@@ -7,6 +7,7 @@
 #include <functional>
 #include <set>
 
+#include "common/base/collect.hpp"
 #include "common/base/files.hpp"
 #include "common/document/brokers_listeners.hpp"
 #include "common/document/config_conflicts.hpp"
@@ -168,11 +169,7 @@ Result<void> ClusterStart::decide() {
         facts.nodes = collect_facts(place_.folder, present, processes_, agents_);
         facts.upgrade = check_offline_upgrade(place_.folder, present_.value_or(wanted_), wanted_);
     }
-    std::vector<std::string> names;
-    names.reserve(nodes_.size());
-    for (const auto& node : nodes_) {
-        names.push_back(node.name);
-    }
+    const auto names = to_vector(nodes_, &NodeIdentity::name);
     facts.has_ca = std::filesystem::exists(place_.folder.ca_certificate());
     plan_ = plan_start(facts, wanted_, names);
     plan_with_node_states();

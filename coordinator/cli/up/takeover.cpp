@@ -7,6 +7,7 @@
 #include <map>
 #include <optional>
 
+#include "common/base/collect.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/progress.hpp"
 #include "coordinator/host/client/coordinator_client.hpp"
@@ -79,11 +80,7 @@ class LostNodesHere final : public LostNodes {
 // Leaders are the last; where they are not known, any order does.
 std::vector<std::string> order_of(const std::vector<LostNode>& lost,
                                   const Result<Json::Value>& told) {
-    std::vector<NodeIdentity> nodes;
-    nodes.reserve(lost.size());
-    for (const auto& node : lost) {
-        nodes.push_back(node.identity);
-    }
+    const auto nodes = to_vector(lost, &LostNode::identity);
     return takeover_order(nodes, told ? (*told)["controller"].asString() : "",
                           told ? (*told)["zookeeper"]["leader"].asString() : "");
 }

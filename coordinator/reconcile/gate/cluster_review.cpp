@@ -8,6 +8,7 @@
 #include <map>
 #include <set>
 
+#include "common/base/collect.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/document/config_conflicts.hpp"
@@ -110,11 +111,7 @@ net::awaitable<Result<std::set<std::string>>> read_acl_principals(agent_api::Age
     CO_TRY(const auto acls,
            co_await exchange.ask(kafka::ApiKey::describe_acls, kafka::encode_describe_acls(),
                                  kafka::decode_describe_acls, call));
-    std::set<std::string> principals;
-    for (const auto& acl : acls.value_or(std::vector<kafka::Acl>())) {
-        principals.insert(acl.principal);
-    }
-    co_return principals;
+    co_return to_set(acls.value_or(std::vector<kafka::Acl>()), &kafka::Acl::principal);
 }
 
 }  // namespace
