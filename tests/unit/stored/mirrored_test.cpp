@@ -1,6 +1,10 @@
-// Commit ab3e404b (0.3.0) wrote the state topic in mirrored/, on a real Kafka. Each line has a key
-// and a value. tests/integration/mirror/released_test.py says how to make it again.
+// The files in mirrored/ are state topics from a real Kafka. Each line has a key and a value.
+// Commit ab3e404b (0.3.0) wrote state.txt, and 0.5.0 wrote shared.txt. In tests/integration/mirror,
+// released_test.py and newest_test.py say how to make them again.
 #include <gtest/gtest.h>
+
+#include <set>
+#include <string>
 
 #include "common/base/files.hpp"
 #include "common/base/text.hpp"
@@ -11,9 +15,9 @@
 namespace ballast::mirror {
 namespace {
 
-Records stored_records() {
+Records stored_records(const std::string& file = "state.txt") {
     Records records;
-    const auto text = read_file(BALLAST_MIRRORED "/state.txt").value();
+    const auto text = read_file(BALLAST_MIRRORED "/" + file).value();
     for (const auto& line : split(trim(text), '\n')) {
         const auto space = line.find(' ');
         records[std::string(line.substr(0, space))] = line.substr(space + 1);
@@ -39,6 +43,27 @@ TEST(StoredMirror, OpensWholeAndIsWrittenBackUnchanged) {
     for (const auto& [id, topic] : state.topics) {
         put(written, id, topic);
         put(written, id, state.progress.at(id));
+    }
+    EXPECT_EQ(written, stored);
+}
+
+TEST(StoredMirror, KeepsItsShareGroupsHistoryAndAcceptedLoss) {
+    const auto stored = stored_records("shared.txt");
+    const auto state = parse_state("old", stored).value();
+    EXPECT_EQ(state.share_groups, std::set<std::string>{"workers"});
+    EXPECT_EQ(state.groups.at("workers").at(id_of(state, "jobs")).at(0).target, 40);
+    EXPECT_EQ(state.lost_topics, std::set<std::string>{"device-heartbeats"});
+    Records written;
+    put(written, state.definition);
+    put(written, state.phase, state.phase_since);
+    put(written, state.reading);
+    put(written, "given", state.given, {});
+    put_positions(written, state.groups, state.share_groups, {});
+    put_lost_topics(written, state.lost_topics);
+    for (const auto& [id, topic] : state.topics) {
+        put(written, id, topic);
+        put(written, id, state.progress.at(id));
+        put(written, id, state.history.at(id), {});
     }
     EXPECT_EQ(written, stored);
 }
