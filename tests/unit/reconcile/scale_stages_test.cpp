@@ -273,10 +273,15 @@ TEST_F(ScaleStages, AScaleInIsIncompleteIfAControllerStaysRegistered) {
     document.controllers.replicas = 5;
     ASSERT_TRUE(begin_scale(
         scale_goal({.role = Role::controller, .replicas = 3}, document, view, instances).value()));
-    run_until("unregister");
-    note_outcome(memory, step().value(), ActionReport{.items = {"it is still registered"}},
-                 view.now);
-    run_until();
+    for (auto& stage : book.find_to_change(id)->staged->stages) {
+        stage.state = stage.name == "unregister" ? stage.state : StageState::done;
+    }
+    for (int steps = 0; steps < 10 && acts(operation().state); ++steps) {
+        if (const auto action = step()) {
+            note_outcome(memory, *action, ActionReport{.items = {"it is still registered"}},
+                         view.now);
+        }
+    }
     EXPECT_EQ(operation().code, kIncomplete);
     EXPECT_THAT(operation().message, HasSubstr("it is still registered"));
 }
@@ -368,9 +373,7 @@ TEST_F(ScaleStages, OnlyAScaleOutStartsBesideARebalance) {
 // The four brokers of the default pool make way for kafka-4 and kafka-5.
 class PoolMove : public ScaleStages {
   protected:
-    PoolMove() {
-        instances.control = NodeControl::chart;
-    }
+    PoolMove() { instances.control = NodeControl::chart; }
 
     Result<Goal> move_to(int brokers) const {
         return scale_goal({.replicas = brokers, .pools = PoolChange{{}, {{"large", 4, brokers}}}},
