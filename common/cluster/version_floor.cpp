@@ -15,14 +15,17 @@ namespace {
 
 std::string way_over_floor(Deployment deployment) {
     if (deployment == Deployment::kubernetes) {
-        return "run `ballast roll`, which gives the pods the current agent";
+        return "revert a pending change of kafka.version, if any, and run `ballast roll`, which "
+               "gives the pods the current agent; if the cluster must be repaired before it can "
+               "roll, do that after `helm rollback`";
     }
     return fmt::format(
         "install Ballast {} and run its `ballast update` first{}", kPreviousRelease,
         deployment == Deployment::local
             ? ", or restart the cluster with `ballast down` and `ballast up`"
         : deployment == Deployment::hosts
-            ? ", or restart that program's systemd unit with the current package"
+            ? ", or restart that program's systemd unit with the current package, a node's only "
+              "once `ballast may-stop` allows it"
             : "");
 }
 
@@ -33,10 +36,11 @@ Result<void> check_version_floor(std::string_view program, std::string_view runs
     if (runs.empty() || !is_newer_version(kPreviousRelease, runs)) {
         return {};
     }
-    return fail(ErrorKind::refused,
-                fmt::format("{} runs Ballast {}, but {} works only with {} or later; {}", program,
-                            printable(runs), version(), kPreviousRelease, way_over_floor(deployment)),
-                kVersionTooOld);
+    return fail(
+        ErrorKind::refused,
+        fmt::format("{} runs Ballast {}, but {} works only with {} or later; {}", program,
+                    printable(runs), version(), kPreviousRelease, way_over_floor(deployment)),
+        kVersionTooOld);
 }
 
 }  // namespace ballast

@@ -37,14 +37,17 @@ using VersionCheck =
     std::function<Result<void>(const std::string& program, const std::string& runs)>;
 
 // Any of these may be down, so all are asked before anything changes.
-Result<void> check_running_programs(const ClusterFolder& folder, const VersionCheck& check) {
+Result<void> check_running_programs(const ClusterFolder& folder, const VersionCheck& check,
+                                    bool trusts_old_reports) {
     if (const auto running = running_coordinator(folder)) {
         TRY_VOID(check("the coordinator", running->version));
     }
     const auto hosts = ask_cluster(folder, {.target = "/v1/hosts"}).value_or(Json::Value());
     for (const auto& host : hosts["hosts"]) {
-        TRY_VOID(check("the host service of " + printable(host["name"].asString()),
-                       host["ballast"]["running"].asString()));
+        if (trusts_old_reports || host["problem"] == "") {
+            TRY_VOID(check("the host service of " + printable(host["name"].asString()),
+                           host["ballast"]["running"].asString()));
+        }
     }
     const auto members = parse_cluster_nodes(hosts["members"].asString());
     const auto nodes = members ? node_identities(*members) : current_nodes(folder);
@@ -60,15 +63,17 @@ Result<void> check_running_programs(const ClusterFolder& folder, const VersionCh
 }  // namespace
 
 Result<void> check_no_downgrade(const ClusterFolder& folder) {
-    TRY_VOID(check_running_programs(folder, check_not_newer));
+    TRY_VOID(check_running_programs(folder, check_not_newer, true));
     return check_not_downgraded(folder, "update");
 }
 
 Result<void> check_none_too_old(const ClusterFolder& folder) {
     const auto deployment = site_of(folder).deployment;
-    return check_running_programs(folder, [&](const auto& program, const auto& runs) {
+    const auto check = [&](const auto& program, const auto& runs) {
         return check_version_floor(program, runs, deployment);
-    });
+    };
+    // A host that is down cannot be upgraded, and must not keep the others from it.
+    return check_running_programs(folder, check, false);
 }
 
 }  // namespace ballast::cli

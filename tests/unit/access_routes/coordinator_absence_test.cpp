@@ -9,8 +9,10 @@
 
 #include "common/base/files.hpp"
 #include "common/cluster/ports.hpp"
+#include "common/cluster/version_floor.hpp"
 #include "common/http/server.hpp"
 #include "coordinator/admin/temporary_folder.hpp"
+#include "coordinator/cli/hosts/running_versions.hpp"
 #include "coordinator/host/client/coordinator_client.hpp"
 
 namespace ballast::cli {
@@ -65,13 +67,14 @@ TEST_F(CoordinatorAbsence, OneBelowTheVersionFloorGetsNoChange) {
                 .pattern = path,
                 .least = http::Role::none,
                 .handler = [body](const http::Request&) { return respond_with(body); },
- .only_reads = true};
+                .only_reads = true};
         };
         boost::asio::io_context io;
-        http::Server server(io.get_executor(),
-                            std::make_shared<http::Router>(std::vector{
-                                route("GET", "/v1/health", health), route("POST", "/change", "{}")}),
-                            nullptr, {});
+        http::Server server(
+            io.get_executor(),
+            std::make_shared<http::Router>(
+                std::vector{route("GET", "/v1/health", health), route("POST", "/change", "{}")}),
+            nullptr, {});
         ASSERT_TRUE(server.listen(kAddress, ports::kCoordinator));
         std::thread serving([&] { io.run(); });
         const auto code_of = [&](const char* method, const char* path) {
@@ -85,6 +88,37 @@ TEST_F(CoordinatorAbsence, OneBelowTheVersionFloorGetsNoChange) {
         io.stop();
         serving.join();
     }
+}
+
+TEST_F(CoordinatorAbsence, TheLastReportOfAHostThatIsDownDoesNotHoldUpAnUpdate) {
+    for (const std::string problem : {"", "it does not respond"}) {
+        const auto hosts = R"({"hosts":[{"name":"b","ballast":{"running":"0.3.0"},"problem":")" +
+                           problem + "\"}]}";
+        const http::Route route{
+            .method = "GET",
+            .pattern = "/v1/hosts",
+            .least = http::Role::none,
+            .handler = [&hosts](const http::Request&) { return respond_with(hosts); }};
+        boost::asio::io_context io;
+        http::Server server(io.get_executor(), std::make_shared<http::Router>(std::vector{route}),
+                            nullptr, {});
+        ASSERT_TRUE(server.listen(kAddress, ports::kCoordinator));
+        std::thread serving([&] { io.run(); });
+        const auto checked = check_none_too_old(folder_);
+        EXPECT_EQ(checked ? "" : checked.error().code, problem.empty() ? kVersionTooOld : "");
+        io.stop();
+        serving.join();
+    }
+}
+
+TEST(VersionFloor, NamesTheConditionsOfItsAdvice) {
+    using ::testing::HasSubstr;
+    const auto advice = [](Deployment deployment) {
+        return check_version_floor("the agent of kafka-0", "0.3.0", deployment).error().message;
+    };
+    EXPECT_THAT(advice(Deployment::hosts), HasSubstr("`ballast may-stop`"));
+    EXPECT_THAT(advice(Deployment::kubernetes), HasSubstr("kafka.version"));
+    EXPECT_THAT(advice(Deployment::kubernetes), HasSubstr("`helm rollback`"));
 }
 
 TEST_F(CoordinatorAbsence, DoesNotHoldForOneThatIsBusy) {

@@ -141,6 +141,17 @@ TEST_F(Orders, ToANodeWithoutAJvmNeedNoCheck) {
     EXPECT_EQ(checks, 0U);
 }
 
+TEST_F(Orders, WithForceAlsoStopANodeWhoseAgentIsBelowTheFloor) {
+    force = true;
+    for (const auto& [version, names_purpose] : {std::pair{"0.3.0", false}, {"0.4.0", true}}) {
+        serve_until_stopped();
+        agents.nodes["kafka-0"].reports.front() =
+            report(0, "SERVING", kJvmA + fmt::format(R"(,"versions":{{"agent":"{}"}})", version));
+        ASSERT_EQ(give(Verb::stop), 0) << fake.err;
+        EXPECT_EQ(agents.sent.back().stopped_for.has_value(), names_purpose) << version;
+    }
+}
+
 TEST_F(Orders, DoNotRestartANodeOfAHostInMaintenance) {
     const auto purpose = fmt::format(R"(,"stopped_for":"{}")", agent_api::for_maintenance("b"));
     agents.nodes["kafka-0"].reports = {report(0, "STOPPED", kStoppedForGood + purpose)};
