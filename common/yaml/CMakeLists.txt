@@ -1,1 +1,1 @@
-ballast_library(yaml SOURCES references.cpp yaml.cpp DEPS ballast_base yaml-cpp)
+ballast_library(yaml SOURCES emit.cpp references.cpp yaml.cpp DEPS ballast_base yaml-cpp)

@@ -2,17 +2,12 @@
 
 #include <fmt/format.h>
 #include <json/writer.h>
-#include <yaml-cpp/emitter.h>
-#include <yaml-cpp/emittermanip.h>
-#include <yaml-cpp/null.h>
 
-#include <algorithm>
-#include <array>
-#include <cctype>
 #include <string_view>
 
 #include "common/base/text.hpp"
 #include "common/base/utf8.hpp"
+#include "common/yaml/emit.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -49,61 +44,10 @@ std::string json_text(Json::Value answer, bool is_indented) {
     return out + '\n';
 }
 
-// yaml-cpp would also leave "true", "5" and "2026-01-31" without quotes.
-bool is_plain(std::string_view text) {
-    constexpr std::array<std::string_view, 11> kReserved{
-        "nan", "inf", "true", "false", "null", "yes", "no", "on", "off", "y", "n"};
-    const auto is_harmless = [](unsigned char c) {
-        return std::isalnum(c) != 0 || c == '.' || c == '_' || c == '-' || c == '/';
-    };
-    return !text.empty() && std::ranges::all_of(text, is_harmless) &&
-           (std::isalpha(text.front()) != 0 || text.front() == '/') &&
-           std::ranges::find(kReserved, to_lower(text)) == kReserved.end();
-}
-
-void emit_text(YAML::Emitter& out, const std::string& text) {
-    // YAML 1.1 forbids DEL, and takes the two separators for line breaks.
-    if (text.contains('\x7F') || text.contains("\u2028") || text.contains("\u2029")) {
-        out << YAML::EscapeNonAscii;
-    }
-    if (!is_plain(text)) {
-        out << YAML::DoubleQuoted;
-    }
-    out << text;
-}
-
-void emit_yaml(YAML::Emitter& out, const Json::Value& value) {
-    if (value.isArray() || value.isObject()) {
-        if (value.empty()) {
-            out << YAML::Flow;
-        }
-        out << (value.isArray() ? YAML::BeginSeq : YAML::BeginMap);
-        for (auto item = value.begin(); item != value.end(); ++item) {
-            if (value.isObject()) {
-                emit_text(out, item.name());
-            }
-            emit_yaml(out, *item);
-        }
-        out << (value.isArray() ? YAML::EndSeq : YAML::EndMap);
-    } else if (value.isString()) {
-        emit_text(out, value.asString());
-    } else if (value.isNull()) {
-        out << YAML::LowerNull << YAML::Null;
-    } else {
-        out << (value.type() == Json::realValue ? fmt::format("{}", value.asDouble())
-                                                : value.asString());
-    }
-}
-
 }  // namespace
 
 std::string structured_text(const Json::Value& answer, OutputFormat format) {
-    if (format != OutputFormat::yaml) {
-        return json_text(answer, true);
-    }
-    YAML::Emitter out;
-    emit_yaml(out, answer);
-    return std::string(out.c_str(), out.size()) + '\n';
+    return format == OutputFormat::yaml ? yaml::emit(answer) : json_text(answer, true);
 }
 
 std::string json_line(const Json::Value& answer) {
@@ -111,8 +55,7 @@ std::string json_line(const Json::Value& answer) {
 }
 
 std::string stream_item(const Json::Value& answer, OutputFormat format) {
-    return format == OutputFormat::json ? json_line(answer)
-                                        : "---\n" + structured_text(answer, OutputFormat::yaml);
+    return format == OutputFormat::json ? json_line(answer) : "---\n" + yaml::emit(answer);
 }
 
 }  // namespace ballast::cli

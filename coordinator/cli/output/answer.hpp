@@ -10,8 +10,7 @@
 
 namespace ballast::cli {
 
-// Indented JSON, unless the format is YAML. In YAML, every text that version 1.1 or 1.2 would read
-// as something else is quoted.
+// Indented JSON, unless the format is YAML.
 std::string structured_text(const Json::Value& answer, OutputFormat format);
 
 std::string json_line(const Json::Value& answer);

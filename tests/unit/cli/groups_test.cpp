@@ -147,10 +147,10 @@ TEST(GroupOutput, ListsOneRowAGroup) {
               "billing  Stable  consumer        2  15+  kafka-1      classic  6m0s\n"
               "old      Empty   -               0    -  kafka-0      classic  -\n");
     EXPECT_EQ(render_groups(old, OutputFormat::yaml, fake.make()),
-              "groups:\n  - name: old\n    state: Empty\n    protocol_type: \"\"\n"
-              "    coordinator: kafka-0\n    lag: null\n    lag_known: true\n    type: classic\n"
-              "    stalled: null\n    stalled_seconds: null\n    rebalance_reason: null\n"
-              "    members: 0\ncomplete: true\nwarnings: []\n");
+              "complete: true\ngroups:\n  - coordinator: kafka-0\n    lag: null\n"
+              "    lag_known: true\n    members: 0\n    name: old\n    protocol_type: \"\"\n"
+              "    rebalance_reason: null\n    stalled: null\n    stalled_seconds: null\n"
+              "    state: Empty\n    type: classic\nwarnings: []\n");
 }
 
 TEST(GroupOutput, JoinsPagesOfPartitions) {
