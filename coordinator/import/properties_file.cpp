@@ -23,15 +23,15 @@ Result<void> check_keys_are_known(const ImportedProperties& properties) {
     const std::array tables{document::ConfigKeys(Role::kafka, "3.9.2"),
                             document::ConfigKeys(Role::kafka, "4.4.0"),
                             document::ConfigKeys(Role::zookeeper, "")};
-    const auto known =
-        static_cast<std::size_t>(std::ranges::count_if(properties, [&](const auto& entry) {
-            const auto& key = entry.first;
-            return document::find_owned_key(Role::kafka, key) || key.starts_with("server.") ||
-                   std::ranges::any_of(tables, [&](const auto& table) {
-                       const auto* const found = table.find(key);
-                       return found != nullptr && found->type != "topic";
-                   });
-        }));
+    const auto is_known = [&](const std::string& key) {
+        return document::find_owned_key(Role::kafka, key) || key.starts_with("server.") ||
+               std::ranges::any_of(tables, [&](const auto& table) {
+                   const auto* const found = table.find(key);
+                   return found != nullptr && found->type != "topic";
+               });
+    };
+    const auto known = static_cast<std::size_t>(
+        std::ranges::count_if(properties, is_known, &ImportedProperties::value_type::first));
     constexpr std::array kOfServers{"broker.id", "node.id", "log.dirs", "zookeeper.connect",
                                     "process.roles"};
     if (properties.contains("bootstrap.servers") &&
@@ -48,7 +48,7 @@ Result<void> check_keys_are_known(const ImportedProperties& properties) {
     }
     // Whatever stands under a heading would lose its meaning.
     for (const auto& [key, value] : properties) {
-        if (value.empty() && !key.contains('.') && tables.back().find(key) == nullptr) {
+        if (value.empty() && !key.contains('.') && !is_known(key)) {
             return fail(ErrorKind::invalid,
                         fmt::format("the line '{}' is not a setting; {}", key, kImportableFiles));
         }

@@ -59,10 +59,11 @@ TEST(ImportMeaning, NamesTheValuesAndListenersThatItDrops) {
 }
 
 TEST(ImportMeaning, ReadsWhatJavaReads) {
-    for (const auto* text : {"num.partitions: 3\r\n", "  num.partitions 3",
-                             "# Gr\xf6\xdf"
-                             "e\nnum.partitions=3",
-                             "num.partitions=\\\n  3\n"}) {
+    for (const auto* text :
+         {"num.partitions: 3\r\n", "  num.partitions 3", "listeners=\nnum.partitions=3",
+          "# Gr\xf6\xdf"
+          "e\nnum.partitions=3",
+          "num.partitions=\\\n  3\n"}) {
         EXPECT_EQ(imported_from(text).document.kafka.config.at("num.partitions"), "3") << text;
     }
     std::vector<std::string> warnings;
