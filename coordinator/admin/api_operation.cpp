@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "common/base/alphanumeric.hpp"
 #include "common/base/text.hpp"
 
 namespace ballast::coordinator {
@@ -42,11 +43,7 @@ Result<void> check_value(const Parameter& parameter, const std::string& value) {
 }  // namespace
 
 bool is_name(std::string_view text) {
-    const auto may_be_in = [](char c) {
-        return is_digit(c) || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '.' ||
-               c == '_' || c == '-';
-    };
-    return !text.empty() && text.size() <= 249 && std::ranges::all_of(text, may_be_in);
+    return !text.empty() && text.size() <= 249 && is_alphanumeric_or(text, "._-");
 }
 
 Result<void> check_query(const std::vector<Parameter>& parameters, const http::Request& request) {

@@ -9,11 +9,9 @@
 #include "common/http/target.hpp"
 
 namespace ballast::coordinator {
-namespace {
 
-// Returns where the next page begins, or nothing after the last one.
-Result<std::string> visit_page(std::string_view text,
-                               const std::function<void(const VisitedBean&)>& visit) {
+Result<std::string> visit_bean_page(std::string_view text,
+                                    const std::function<void(const VisitedBean&)>& visit) {
     TRY(const auto root, parse_json(text, {.bytes = std::size_t{16} << 20U}));
     TRY(const auto beans, JsonView(root).objects("beans"));
     for (Json::ArrayIndex i = 0; i < beans.size(); ++i) {
@@ -23,8 +21,6 @@ Result<std::string> visit_page(std::string_view text,
     }
     return JsonView(root).string_or("next", "");
 }
-
-}  // namespace
 
 std::string_view VisitedBean::property(std::string_view key) const {
     for (const auto one : split(name.substr(name.find(':') + 1), ',')) {
@@ -55,7 +51,7 @@ boost::asio::awaitable<Result<void>> visit_beans(agent_api::Agent& agent, std::s
     for (int page = 0; page < kMostPages; ++page) {
         CO_TRY(const auto text,
                co_await agent.ask({.target = http::make_target("/v1/jmx", query) + wanted}, limit));
-        CO_TRY(query["after"], visit_page(text, visit));
+        CO_TRY(query["after"], visit_bean_page(text, visit));
         if (query["after"].empty()) {
             co_return Result<void>{};
         }

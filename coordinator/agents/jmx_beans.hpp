@@ -25,6 +25,10 @@ struct VisitedBean {
     double number(std::string_view attribute) const;
 };
 
+// Visits one answer of /v1/jmx. Returns where the next page begins, or nothing after the last one.
+Result<std::string> visit_bean_page(std::string_view text,
+                                    const std::function<void(const VisitedBean&)>& visit);
+
 // The names of the attributes must need no escaping in a URL. Errors: those of ask(), invalid.
 boost::asio::awaitable<Result<void>> visit_beans(agent_api::Agent& agent, std::string pattern,
                                                  std::vector<std::string> attributes,

@@ -7,7 +7,7 @@
 #include <cmath>
 #include <tuple>
 
-#include "common/base/json.hpp"
+#include "coordinator/agents/jmx_beans.hpp"
 #include "coordinator/inventory/temporary_quota.hpp"
 
 namespace ballast::coordinator {
@@ -75,20 +75,15 @@ std::vector<std::map<std::string, std::string>> client_queries(const ClientMeter
 
 Result<std::string> add_client_page(std::string_view text, std::size_t meter,
                                     ClientReading& reading) {
-    TRY(const auto root, parse_json(text, {.bytes = std::size_t{16} << 20U}));
-    TRY(const auto beans, JsonView(root).objects("beans"));
-    for (Json::ArrayIndex i = 0; i < beans.size(); ++i) {
-        TRY(const auto name, beans[i].string("name"));
-        TRY_VOID(beans[i].objects("attributes"));
-        for (const auto& attribute : root["beans"][i]["attributes"]) {
+    return visit_bean_page(text, [&](const VisitedBean& bean) {
+        for (const auto& attribute : bean.attributes) {
             const double rate = attribute["value"].isNumeric() ? attribute["value"].asDouble() : 0;
             if (attribute["name"] == kClientMeters.at(meter).attribute && std::isfinite(rate) &&
                 rate > 0) {
-                reading[agent_api::client_of_bean(name)].at(meter) += rate;
+                reading[agent_api::client_of_bean(bean.name)].at(meter) += rate;
             }
         }
-    }
-    return JsonView(root).string_or("next", "");
+    });
 }
 
 bool has_metered_quota(const std::vector<kafka::ClientQuota>& quotas) {

@@ -2,22 +2,17 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <utility>
 
+#include "common/base/alphanumeric.hpp"
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
-#include "common/base/text.hpp"
 
 namespace ballast {
 
 bool is_token_text(std::string_view text) {
-    const auto is_allowed = [](char c) {
-        return is_digit(c) || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
-               std::string_view("-._~+/=").contains(c);
-    };
     return text.size() >= kShortestToken && text.size() <= kLongestToken &&
-           std::ranges::all_of(text, is_allowed);
+           is_alphanumeric_or(text, "-._~+/=");
 }
 
 Result<tls::Role> parse_token_role(std::string_view text) {

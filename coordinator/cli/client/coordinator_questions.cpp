@@ -8,6 +8,8 @@
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/coordinator_absence.hpp"
 #include "coordinator/cli/output/answer.hpp"
+#include "coordinator/cli/output/errors.hpp"
+#include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/state/cluster_index.hpp"
 #include "coordinator/state/helm_release.hpp"
 
@@ -29,6 +31,15 @@ void print(const Json::Value& answer, OutputFormat format, Page page, Terminal& 
     if (!is_structured(format) && answer.isObject() && answer["not_checked"].isString()) {
         terminal.write("\nnot checked: " + answer["not_checked"].asString() + "\n");
     }
+}
+
+int print_or_report(const Result<Json::Value>& answer, OutputFormat format, Page page,
+                    Terminal& terminal) {
+    if (!answer) {
+        return report_error(terminal, answer.error());
+    }
+    print(*answer, format, page, terminal);
+    return kExitDone;
 }
 
 void add_to_result(const Json::Value& members, Terminal& terminal) {

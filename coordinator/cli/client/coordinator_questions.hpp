@@ -42,6 +42,9 @@ Result<document::Document> latest_known_document(const ClusterChoice& choice,
 
 // As JSON, as YAML, or as the page makes it.
 void print(const Json::Value& answer, OutputFormat format, Page page, Terminal& terminal);
+// Prints the answer or reports its error. Returns the exit code.
+int print_or_report(const Result<Json::Value>& answer, OutputFormat format, Page page,
+                    Terminal& terminal);
 
 // Copies the members of an object into the result that `-o json` prints at the end.
 void add_to_result(const Json::Value& members, Terminal& terminal);

@@ -6,7 +6,6 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <csignal>
@@ -22,6 +21,7 @@
 #include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/cli/topics/java_launch.hpp"
 #include "coordinator/state/cluster_index.hpp"
 
 namespace ballast::cli {
@@ -29,12 +29,6 @@ namespace {
 
 using KubectlWords = std::vector<std::string>;
 using Stream = std::unique_ptr<FILE, decltype(&std::fclose)>;
-
-std::vector<char*> argv_of(KubectlWords& words) {
-    std::vector<char*> argv(words.size() + 1);
-    std::ranges::transform(words, argv.begin(), [](std::string& word) { return word.data(); });
-    return argv;
-}
 
 Error no_kubectl(const Context& context, int number) {
     return {ErrorKind::not_found,
@@ -44,7 +38,7 @@ Error no_kubectl(const Context& context, int number) {
 }
 
 int become_kubectl(const Context& context, KubectlWords words, Terminal& terminal) {
-    const auto argv = argv_of(words);
+    const auto argv = to_argv(words);
     std::signal(SIGPIPE, SIG_DFL);
     ::execvp(argv.front(), argv.data());
     return report_error(terminal, no_kubectl(context, errno));
@@ -52,7 +46,7 @@ int become_kubectl(const Context& context, KubectlWords words, Terminal& termina
 
 // `redirected` is kubectl's descriptor that `stream` stands in for. Returns its exit code.
 Result<int> run_kubectl(const Context& context, KubectlWords words, FILE* stream, int redirected) {
-    const auto argv = argv_of(words);
+    const auto argv = to_argv(words);
     posix_spawn_file_actions_t actions;
     ::posix_spawn_file_actions_init(&actions);
     ::posix_spawn_file_actions_adddup2(&actions, ::fileno(stream), redirected);
@@ -63,8 +57,7 @@ Result<int> run_kubectl(const Context& context, KubectlWords words, FILE* stream
         return std::unexpected(no_kubectl(context, failed));
     }
     int status = 0;
-    while (::waitpid(pid, &status, 0) < 0 && errno == EINTR) {
-    }
+    TEMP_FAILURE_RETRY(::waitpid(pid, &status, 0));
     return WIFEXITED(status) ? WEXITSTATUS(status) : kExitNo;
 }
 

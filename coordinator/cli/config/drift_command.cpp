@@ -58,9 +58,7 @@ int run_drift_reset(const Reader& read, const ClusterChoice& choice, Terminal& t
         const auto post = [&](Json::Value request) {
             request["kind"] = "reset-dynamic";
             request["keys"] = text_array(read.all_arguments());
-            if (read.flag("allow-client-errors")) {
-                request["allow_client_errors"] = true;
-            }
+            request["allow_client_errors"] = read.flag("allow-client-errors");
             request["reason"] = read.text("reason").value_or("");
             return begin_operation(coordinator, request, terminal);
         };

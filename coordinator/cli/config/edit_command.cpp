@@ -65,8 +65,7 @@ Result<void> run_editor(const fs::path& file) {
         return std::unexpected(system_error("cannot run a shell for the editor", failed));
     }
     int status = 0;
-    while (::waitpid(pid, &status, 0) < 0 && errno == EINTR) {
-    }
+    TEMP_FAILURE_RETRY(::waitpid(pid, &status, 0));
     if (status != 0) {
         return fail(ErrorKind::io,
                     fmt::format("the editor `{}` exited with an error, so nothing was changed; set "

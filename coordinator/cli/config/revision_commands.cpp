@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 #include <json/json.h>
 
+#include "common/base/json_array.hpp"
 #include "common/document/document.hpp"
 #include "common/document/secrets.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
@@ -14,27 +15,24 @@
 namespace ballast::cli {
 namespace {
 
-std::string or_dash(const Json::Value& text) {
-    return text.asString().empty() ? "-" : text.asString();
-}
-
 std::string list_page(const Json::Value& answer, const Terminal& terminal) {
     Table table({{"REVISION", true}, {"SINCE"}, {"KAFKA"}, {"BY"}, {"REASON"}});
     for (const auto& revision : answer["revisions"]) {
         table.add({{revision["number"].asString()},
-                   {or_dash(revision["at"])},
-                   {or_dash(revision["kafka_version"])},
-                   {or_dash(revision["by"])},
-                   {or_dash(revision["reason"])}});
+                   {or_dash(revision["at"].asString())},
+                   {or_dash(revision["kafka_version"].asString())},
+                   {or_dash(revision["by"].asString())},
+                   {or_dash(revision["reason"].asString())}});
     }
     return table.render(terminal);
 }
 
 std::string text_page(const Json::Value& revision, const Terminal& /*terminal*/) {
-    return revision_text(revision["number"].asInt(),
-                         fmt::format(", since {} by {}: {}", or_dash(revision["at"]),
-                                     or_dash(revision["by"]), or_dash(revision["reason"])),
-                         revision["text"].asString());
+    return revision_text(
+        revision["number"].asInt(),
+        fmt::format(", since {} by {}: {}", or_dash(revision["at"].asString()),
+                    or_dash(revision["by"].asString()), or_dash(revision["reason"].asString())),
+        revision["text"].asString());
 }
 
 std::string differences_page(const Json::Value& answer, const Terminal& /*terminal*/) {
@@ -67,10 +65,7 @@ Result<Json::Value> compare(const Coordinator& coordinator, const std::vector<in
     Json::Value out;
     out["from"] = older["number"];
     out["to"] = newer["number"];
-    out["differences"] = Json::Value(Json::arrayValue);
-    for (const auto& line : document::differences(from, to)) {
-        out["differences"].append(line);
-    }
+    out["differences"] = json_array(document::differences(from, to));
     return out;
 }
 
@@ -98,11 +93,7 @@ std::vector<int> revision_numbers(const Reader& read) {
 
 int run_revisions(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto answer = ask(choice, {.target = "/v1/revisions"});
-    if (!answer) {
-        return report_error(terminal, answer.error());
-    }
-    print(*answer, read.output(), list_page, terminal);
-    return kExitDone;
+    return print_or_report(answer, read.output(), list_page, terminal);
 }
 
 int run_revisions_show(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {

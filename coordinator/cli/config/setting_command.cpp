@@ -8,8 +8,6 @@
 #include "common/document/secrets.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/output/errors.hpp"
-#include "coordinator/cli/output/exit_codes.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -76,11 +74,7 @@ int print_setting(Page page, const Reader& read, const ClusterChoice& choice, Te
     const auto& words = read.all_arguments();
     const auto setting =
         ask(choice, {.target = fmt::format("/v1/nodes/{}/settings/{}", words.at(0), words.at(1))});
-    if (!setting) {
-        return report_error(terminal, setting.error());
-    }
-    print(*setting, read.output(), page, terminal);
-    return kExitDone;
+    return print_or_report(setting, read.output(), page, terminal);
 }
 
 int run_config_get(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {

@@ -17,10 +17,6 @@
 namespace ballast::cli {
 namespace {
 
-std::string or_dash(const Json::Value& text) {
-    return text.asString().empty() ? "-" : text.asString();
-}
-
 std::string total_lag(const Json::Value& group) {
     const bool may_be_more = !group["lag"].isNull() && !group["lag_known"].asBool();
     return group["lag_unavailable"].asBool() ? "unknown"
@@ -75,12 +71,12 @@ std::string note_of(const Json::Value& partition) {
 }
 
 void add_member(const Json::Value& member, bool with_instance, std::vector<Cell>& row) {
-    row.push_back({or_dash(member["id"])});
+    row.push_back({or_dash(member["id"].asString())});
     if (with_instance) {
-        row.push_back({or_dash(member["instance_id"])});
+        row.push_back({or_dash(member["instance_id"].asString())});
     }
-    row.push_back({or_dash(member["host"])});
-    row.push_back({or_dash(member["client_id"])});
+    row.push_back({or_dash(member["host"].asString())});
+    row.push_back({or_dash(member["client_id"].asString())});
 }
 
 }  // namespace
@@ -110,7 +106,7 @@ std::string render_groups(const Json::Value& list, OutputFormat format, const Te
         table.add(
             {{group["name"].asString()},
              {group["state"].asString()},
-             {or_dash(group["protocol_type"])},
+             {or_dash(group["protocol_type"].asString())},
              {number_cell(group["members"])},
              {total_lag(group)},
              {group["coordinator"].asString()},

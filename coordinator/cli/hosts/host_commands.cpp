@@ -23,9 +23,7 @@ namespace ballast::cli {
 namespace {
 
 std::string listed(const Json::Value& object, const char* key) {
-    const auto text =
-        join(JsonView(object).strings(key).value_or(std::vector<std::string>()), ", ");
-    return text.empty() ? "-" : text;
+    return or_dash(join(JsonView(object).strings(key).value_or(std::vector<std::string>()), ", "));
 }
 
 std::string last_contact_of(const Json::Value& host) {
@@ -56,17 +54,12 @@ std::string hosts_page(const Json::Value& answer, const Terminal& terminal) {
                  {"JAVA"},
                  {"PROBLEM"}});
     for (const auto& host : answer["hosts"]) {
-        const auto or_dash = [&](const char* key) {
-            return host[key].asString().empty() ? "-" : host[key].asString();
-        };
-        table.add({{or_dash("name")},
-                   {or_dash("address")},
-                   {or_dash("rack")},
+        table.add({{or_dash(host["name"].asString())},
+                   {or_dash(host["address"].asString())},
+                   {or_dash(host["rack"].asString())},
                    {listed(host, "nodes")},
                    {last_contact_of(host)},
-                   {host["ballast"]["installed"].asString().empty()
-                        ? "-"
-                        : host["ballast"]["installed"].asString()},
+                   {or_dash(host["ballast"]["installed"].asString())},
                    {listed(host, "kafka_versions")},
                    {host["java_version"].asInt() == 0 ? "-" : host["java_version"].asString()},
                    {remark_on(host), host.isMember("maintenance") ? Colour::yellow : Colour::red}});

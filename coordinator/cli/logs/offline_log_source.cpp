@@ -10,36 +10,19 @@
 #include <csignal>
 #include <vector>
 
+#include "common/base/descriptor.hpp"
 #include "common/base/files.hpp"
 #include "common/base/text.hpp"
+#include "coordinator/cli/topics/java_launch.hpp"
 
 extern char** environ;  // POSIX leaves its declaration to us
 
 namespace ballast::cli {
 namespace {
 
-// A file descriptor that is closed.
-class Fd {
-  public:
-    explicit Fd(int fd) : fd_(fd) {}
-    ~Fd() { close(); }
-    Fd(const Fd&) = delete;
-    Fd& operator=(const Fd&) = delete;
-    int get() const { return fd_; }
-    void close() {
-        if (fd_ >= 0) {
-            ::close(fd_);
-            fd_ = -1;
-        }
-    }
-
-  private:
-    int fd_;
-};
-
 // The child's standard output and error go to our pipes; its signals are at their defaults, for we
 // block some and ignore SIGPIPE.
-Result<pid_t> spawn(const std::vector<std::string>& argv, int out, int err) {
+Result<pid_t> spawn(std::vector<std::string> argv, int out, int err) {
     posix_spawn_file_actions_t files;
     posix_spawn_file_actions_init(&files);
     posix_spawn_file_actions_addopen(&files, STDIN_FILENO, "/dev/null", O_RDONLY, 0);
@@ -55,11 +38,7 @@ Result<pid_t> spawn(const std::vector<std::string>& argv, int out, int err) {
     posix_spawnattr_setsigmask(&attributes, &none);
     posix_spawnattr_setsigdefault(&attributes, &pipe_signal);
     posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
-    std::vector<char*> words;
-    for (const std::string& word : argv) {
-        words.push_back(const_cast<char*>(word.c_str()));
-    }
-    words.push_back(nullptr);
+    const auto words = to_argv(argv);
     pid_t pid = 0;
     const int error = ::posix_spawn(&pid, words[0], &files, &attributes, words.data(), environ);
     posix_spawnattr_destroy(&attributes);
@@ -90,10 +69,7 @@ void read_lines(int fd, const LogSource::OnLine& on_line) {
     LineSplitter lines;
     std::array<char, 65536> buffer{};
     while (true) {
-        const ssize_t n = ::read(fd, buffer.data(), buffer.size());
-        if (n < 0 && errno == EINTR) {
-            continue;
-        }
+        const ssize_t n = TEMP_FAILURE_RETRY(::read(fd, buffer.data(), buffer.size()));
         if (n <= 0 || !lines.feed({buffer.data(), static_cast<std::size_t>(n)}, on_line)) {
             return;
         }
@@ -108,13 +84,6 @@ std::string read_words(int fd) {
     return n > 0 ? std::string(trim({buffer.data(), static_cast<std::size_t>(n)})) : "";
 }
 
-int wait_for(pid_t pid) {
-    int status = 0;
-    while (::waitpid(pid, &status, 0) < 0 && errno == EINTR) {
-    }
-    return status;
-}
-
 }  // namespace
 
 Result<void> OfflineLogSource::read(const NodeIdentity& node, const LogQuery& query,
@@ -124,13 +93,13 @@ Result<void> OfflineLogSource::read(const NodeIdentity& node, const LogQuery& qu
     if (::pipe2(out.data(), O_CLOEXEC) != 0) {
         return std::unexpected(system_error("cannot create a pipe", errno));
     }
-    Fd out_read(out[0]);
-    Fd out_write(out[1]);
+    Descriptor out_read(out[0]);
+    Descriptor out_write(out[1]);
     if (::pipe2(err.data(), O_CLOEXEC) != 0) {
         return std::unexpected(system_error("cannot create a pipe", errno));
     }
-    const Fd err_read(err[0]);
-    Fd err_write(err[1]);
+    const Descriptor err_read(err[0]);
+    Descriptor err_write(err[1]);
     TRY(const pid_t pid, spawn(command_of(agent_, folder_.node(node.name).root, query),
                                out_write.get(), err_write.get()));
     out_write.close();
@@ -142,7 +111,8 @@ Result<void> OfflineLogSource::read(const NodeIdentity& node, const LogQuery& qu
         out_read.close();
     }
     const std::string words = read_words(err_read.get());
-    const int status = wait_for(pid);
+    int status = 0;
+    TEMP_FAILURE_RETRY(::waitpid(pid, &status, 0));
     if (WIFEXITED(status) && WEXITSTATUS(status) != 0) {
         return fail(WEXITSTATUS(status) == 2 ? ErrorKind::invalid : ErrorKind::io,
                     words.empty() ? "ballast-agent logs failed" : words);

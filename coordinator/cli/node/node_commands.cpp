@@ -2,9 +2,8 @@
 #include <pwd.h>
 #include <unistd.h>
 
-#include <algorithm>
-
-#include "common/base/text.hpp"
+#include "common/base/alphanumeric.hpp"
+#include "common/base/collect.hpp"
 #include "coordinator/admin/groups/group_reader.hpp"
 #include "coordinator/admin/topics/topic_client.hpp"
 #include "coordinator/cli/client/admin_call.hpp"
@@ -44,16 +43,12 @@ Result<UnitInput> unit_input(const std::string& node, const std::string& user,
 Result<std::vector<std::string>> cluster_names() {
     TRY(const UserFolders folders, user_folders());
     TRY(const auto entries, ClusterIndex(folders.data).list());
-    std::vector<std::string> names;
-    std::ranges::transform(entries, std::back_inserter(names), &IndexEntry::name);
-    return names;
+    return to_vector(entries, &IndexEntry::name);
 }
 
 Result<std::vector<std::string>> node_names(const ClusterChoice& choice) {
     TRY(const ChosenNodes chosen, find_nodes(choice, {}));
-    std::vector<std::string> names;
-    std::ranges::transform(chosen.nodes, std::back_inserter(names), &NodeIdentity::name);
-    return names;
+    return to_vector(chosen.nodes, &NodeIdentity::name);
 }
 
 Result<std::vector<std::string>> topic_names(const ClusterChoice& choice) {
@@ -61,9 +56,7 @@ Result<std::vector<std::string>> topic_names(const ClusterChoice& choice) {
     TRY(const auto cluster, direct_cluster(choice));
     TRY(const auto topics,
         TopicClient(broker_agents(cluster), {.first = kLimit, .each = kLimit}).list());
-    std::vector<std::string> names;
-    std::ranges::transform(topics, std::back_inserter(names), &kafka::Topic::name);
-    return names;
+    return to_vector(topics, &kafka::Topic::name);
 }
 
 Result<std::vector<std::string>> group_names(const ClusterChoice& choice) {
@@ -74,10 +67,7 @@ Result<std::vector<std::string>> group_names(const ClusterChoice& choice) {
 
 // bash expands the words that it is offered, so a name may hold nothing that it would act on.
 bool is_harmless(const std::string& name) {
-    return std::ranges::all_of(name, [](char c) {
-        return is_digit(c) || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '.' ||
-               c == '_' || c == '-';
-    });
+    return is_alphanumeric_or(name, "._-");
 }
 
 int run_node_unit(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {

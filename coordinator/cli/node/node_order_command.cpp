@@ -173,10 +173,9 @@ constexpr OperationSpec order_operation(bool restarts = false) {
 }
 
 std::vector<ArgumentSpec> one_or_more_nodes() {
-    return {{.value = value(ValueKind::node, "NODE"),
-             .help = "A node name, such as kafka-0 or controller-1",
-             .required = true,
-             .many = true}};
+    auto nodes = any_nodes();
+    nodes.required = true;
+    return {nodes};
 }
 
 std::vector<ExitCodeSpec> order_exit_codes(std::string_view done) {

@@ -15,10 +15,6 @@ namespace {
 
 using agent_api::NodeReport;
 
-std::string or_dash(const std::string& text) {
-    return text.empty() ? "-" : text;
-}
-
 std::string with_age(WallTime since, WallTime now) {
     return since == WallTime{}
                ? "-"

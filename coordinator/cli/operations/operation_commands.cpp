@@ -15,7 +15,6 @@
 #include "coordinator/cli/operations/operation_show.hpp"
 #include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
-#include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/reconcile/maintenance_stages.hpp"
 
 namespace ballast::cli {
@@ -74,11 +73,7 @@ int print_operation(Page page, const Reader& read, const ClusterChoice& choice,
     const auto operation =
         chosen ? ask_coordinator(chosen->coordinator, {.target = "/v1/operations/" + chosen->id})
                : std::unexpected(chosen.error());
-    if (!operation) {
-        return report_error(terminal, operation.error());
-    }
-    print(*operation, read.output(), page, terminal);
-    return kExitDone;
+    return print_or_report(operation, read.output(), page, terminal);
 }
 
 Result<Json::Value> post_verb(const ChosenOperation& chosen, std::string_view verb,
@@ -123,11 +118,7 @@ int steer(std::string_view verb, std::string_view wanted_state, const Reader& re
 
 int run_operations_list(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto answer = ask(choice, {.target = "/v1/operations"});
-    if (!answer) {
-        return report_error(terminal, answer.error());
-    }
-    print(*answer, read.output(), operation_list_page, terminal);
-    return kExitDone;
+    return print_or_report(answer, read.output(), operation_list_page, terminal);
 }
 
 int run_operations_watch(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {

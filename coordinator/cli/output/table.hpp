@@ -14,6 +14,10 @@ struct Cell {
     Colour colour = Colour::plain;
 };
 
+inline std::string or_dash(const std::string& text) {
+    return text.empty() ? "-" : text;
+}
+
 struct Column {
     std::string title;
     bool right = false;  // numbers

@@ -26,10 +26,7 @@ constexpr std::array<std::string_view, 9> kColourSequences{
 
 bool write_all(int fd, std::string_view text) {
     while (!text.empty()) {
-        const ssize_t n = ::write(fd, text.data(), text.size());
-        if (n < 0 && errno == EINTR) {
-            continue;
-        }
+        const ssize_t n = TEMP_FAILURE_RETRY(::write(fd, text.data(), text.size()));
         if (n < 0) {
             return false;
         }
@@ -42,10 +39,7 @@ std::optional<std::string> read_line(int fd) {
     std::string line;
     char c = 0;
     while (line.size() < kMaxAnswer) {
-        const ssize_t n = ::read(fd, &c, 1);
-        if (n < 0 && errno == EINTR) {
-            continue;
-        }
+        const ssize_t n = TEMP_FAILURE_RETRY(::read(fd, &c, 1));
         if (n <= 0) {
             return line.empty() ? std::nullopt : std::optional(line);
         }

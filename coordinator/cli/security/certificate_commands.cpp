@@ -79,11 +79,7 @@ Result<Json::Value> fetch_certificates(const ClusterChoice& choice) {
 
 int run_certificates(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto answer = fetch_certificates(choice);
-    if (!answer) {
-        return report_error(terminal, answer.error());
-    }
-    print(*answer, read.output(), certificates_page, terminal);
-    return kExitDone;
+    return print_or_report(answer, read.output(), certificates_page, terminal);
 }
 
 int run_certificates_refresh(const Reader& /*read*/, const ClusterChoice& choice,

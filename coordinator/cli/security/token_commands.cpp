@@ -58,11 +58,7 @@ std::string token_page(const Json::Value& answer, const Terminal& terminal) {
 
 int run_token_list(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto tokens = call_admin(choice, {.path = "/v1/tokens"});
-    if (!tokens) {
-        return report_error(terminal, tokens.error());
-    }
-    print(*tokens, read.output(), token_page, terminal);
-    return kExitDone;
+    return print_or_report(tokens, read.output(), token_page, terminal);
 }
 
 int run_token_revoke(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {

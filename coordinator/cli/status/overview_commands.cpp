@@ -96,11 +96,7 @@ int run_top(const Reader& read, const ClusterChoice& choice, Terminal& terminal)
         return watch_top(*coordinator, read.output(), terminal);
     }
     const auto nodes = ask_top(*coordinator, read.output());
-    if (!nodes) {
-        return report_error(terminal, nodes.error());
-    }
-    print(*nodes, read.output(), top_page, terminal);
-    return kExitDone;
+    return print_or_report(nodes, read.output(), top_page, terminal);
 }
 
 int run_may_stop(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {

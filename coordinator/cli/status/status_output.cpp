@@ -7,6 +7,7 @@
 
 #include "common/base/display_width.hpp"
 #include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 #include "common/base/units.hpp"
 #include "coordinator/cli/output/table.hpp"
 
@@ -15,10 +16,6 @@ namespace {
 
 std::string number_or_dash(std::int64_t number) {
     return number == 0 ? "-" : fmt::format("{}", number);
-}
-
-std::string text_or_dash(const std::string& text) {
-    return text.empty() ? "-" : text;
 }
 
 // "512Mi"; a resident set is no round number and is given in whole mebibytes.
@@ -51,7 +48,7 @@ std::string headline(const ClusterStatus& status, const Terminal& terminal) {
     }
     const Colour colour = ready == all ? Colour::green : Colour::yellow;
     return fmt::format("{}: {}, bootstrap {}\n", terminal.paint(Colour::bold, status.cluster),
-                       terminal.paint(colour, count), text_or_dash(status.bootstrap));
+                       terminal.paint(colour, count), or_dash(status.bootstrap));
 }
 
 std::vector<Column> columns(bool wide) {
@@ -85,17 +82,17 @@ std::vector<Cell> row(const NodeStatus& node, bool wide, WallTime now) {
                           {fmt::format("{}", node.id)},
                           {node.drained ? node.state + ",DRAINED" : node.state, colour},
                           {node.ready ? "yes" : "no", node.ready ? Colour::plain : colour},
-                          {text_or_dash(node.code), code_colour},
+                          {or_dash(node.code), code_colour},
                           {number_or_dash(node.pid)},
                           {node.address},
                           {node.state == node_state::kStopped ? "-" : age(node.since, now)},
                           {node.known() ? fmt::format("{}", node.restarts) : "-"}};
     if (wide) {
-        out.insert(out.end(), {{text_or_dash(node.since)},
+        out.insert(out.end(), {{or_dash(node.since)},
                                {number_or_dash(node.agent_pid)},
                                {mebibytes(node.heap_bytes)},
                                {mebibytes(node.rss_bytes)},
-                               {text_or_dash(node.config_revision)}});
+                               {or_dash(node.config_revision)}});
     }
     return out;
 }
@@ -161,10 +158,7 @@ Json::Value to_answer(const NodeStatus& node) {
 }
 
 Json::Value to_answer(const ClusterStatus& status) {
-    Json::Value nodes(Json::arrayValue);
-    for (const NodeStatus& node : status.nodes) {
-        nodes.append(to_answer(node));
-    }
+    auto nodes = json_array(status.nodes, [](const NodeStatus& node) { return to_answer(node); });
     return json_object({{"cluster", status.cluster},
                         {"bootstrap", status.bootstrap},
                         {"nodes", std::move(nodes)}});

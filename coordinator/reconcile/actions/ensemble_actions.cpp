@@ -6,7 +6,6 @@
 
 #include "common/agent_api/at_once.hpp"
 #include "common/agent_api/ensemble.hpp"
-#include "coordinator/agents/broker_settings.hpp"
 #include "coordinator/reconcile/actions/action.hpp"
 #include "coordinator/reconcile/member_stages.hpp"
 
@@ -104,15 +103,10 @@ Result<ActionReport> find_dependent_brokers(const ActionContext& context,
     std::erase_if(brokers, [&](const NodeIdentity& node) {
         return node.role != Role::kafka || goal.replicas == 1;
     });
-    const auto settings = agent_api::ask_each<SettingInForce>(
-        context.cluster.agents, brokers, [&](agent_api::Agent& agent, std::size_t index) {
-            return read_setting(
-                {.agent = agent, .broker = brokers[index].id, .limit = agent_api::kCommandLimit},
-                key, {});
-        });
+    const auto settings = read_from_brokers(context, brokers, key);
     ActionReport report;
     for (std::size_t i = 0; i < brokers.size(); ++i) {
-        if (settings[i] ? !settings[i]->value.value_or("").contains(',') : may_know_one) {
+        if (settings[i] ? !settings[i]->contains(',') : may_know_one) {
             report.items.push_back(brokers[i].name);
         }
     }
