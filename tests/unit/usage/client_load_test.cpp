@@ -81,8 +81,10 @@ TEST(TemporaryQuota, LeavesRealValuesAndPairsAlone) {
 TEST(ClientBeans, AreReadWithTheirQuotedAndEncodedNames) {
     ClientReading reading;
     const auto next = add_client_page(R"({"next":"more","beans":[
-        {"name":"kafka.server:type=Fetch,user=CN%3Dshop%2CO%3Da%20b%",
+        {"name":"kafka.server:type=Fetch,user=CN%3Dshop%2CO%3Da%20b%25",
          "attributes":[{"name":"byte-rate","value":5}]},
+        {"name":"kafka.server:type=Fetch,user=not%20encoded%",
+         "attributes":[{"name":"byte-rate","value":2}]},
         {"name":"kafka.server:client-id=\"a,user=\\\"b\\*\",type=Fetch,user=c",
          "attributes":[{"name":"byte-rate","value":7.5}]},
         {"name":"kafka.server:type=Fetch,client-id=50%25",
@@ -94,6 +96,7 @@ TEST(ClientBeans, AreReadWithTheirQuotedAndEncodedNames) {
                                       1, reading);
     EXPECT_EQ(next.value(), "more");
     EXPECT_EQ(reading, (ClientReading{{{"CN=shop,O=a b%", ""}, {0, 5, 0}},
+                                      {{"not%20encoded%", ""}, {0, 2, 0}},
                                       {{"c", "a,user=\"b*"}, {0, 7.5, 0}},
                                       {{"", "50%25"}, {0, 1, 0}}}));
     EXPECT_FALSE(add_client_page(R"({"beans":[{"name":"a:b=c","attributes":3}]})", 0, reading));
