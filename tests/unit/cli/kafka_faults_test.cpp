@@ -204,13 +204,13 @@ TEST_F(KafkaFaults, OtherTransactionsGetNoNote) {
     EXPECT_EQ(agent_.asked[std::to_underlying(ApiKey::describe_producers)], 0);
 }
 
-TEST_F(KafkaFaults, AnOlderAgentOnlyDropsTheNote) {
+TEST_F(KafkaFaults, ARefusedRequestOnlyDropsTheNote) {
     agent_.unknown_keys = {std::to_underlying(ApiKey::describe_producers)};
     EXPECT_TRUE(billing()["partitions"][0]["late_transaction"].isNull());
     EXPECT_TRUE(billing()["warnings"].empty());
     EXPECT_TRUE(orders()["partitions"][0]["producer_ids"].isNull());
     EXPECT_THAT(orders()["warnings"][0].asString(),
-                AllOf(HasSubstr("incomplete"), HasSubstr("ballast agent upgrade")));
+                AllOf(HasSubstr("incomplete"), HasSubstr("not relayed")));
 }
 
 TEST_F(KafkaFaults, ProducersAreCountedAndTransactionsListed) {

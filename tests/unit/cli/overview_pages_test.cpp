@@ -27,7 +27,7 @@ TEST_F(OverviewPages, HealthHasTheVerdictItsReasonsAndWhatToDo) {
               "\nwarning  AT_MIN_ISR  6 partitions (a-0) wait\n"
               "    next: wait until they are back\n"
               "\ninfo  RF_ONE  1 partition\n"
-              "\nsome nodes must not be stopped now (check a node with `ballast may-stop NODE`)\n");
+              "\na rolling restart is not possible now\n");
 }
 
 TEST_F(OverviewPages, HealthShowsACauseAboveItsConsequences) {

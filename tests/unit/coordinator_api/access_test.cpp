@@ -248,7 +248,7 @@ TEST_F(Session, APostNeedsWhatOnlyItsPageHas) {
     EXPECT_EQ(api.call("POST", "/v1/plan", token).status, 200);
 }
 
-TEST_F(Session, OfBeforeThereWereSecondSecretsGoesOn) {
+TEST_F(Session, WithoutASecondSecretChangesNothing) {
     const std::string cookie(64, 'a');
     const StoredSession session{.digest = sha256_hex(cookie),
                                 .ends = api.clock.wall() + std::chrono::hours(1),
@@ -258,9 +258,7 @@ TEST_F(Session, OfBeforeThereWereSecondSecretsGoesOn) {
     auto headers = with_cookie("ballast_session=" + cookie).headers;
     EXPECT_FALSE(access.identify("POST", headers, {}));
     headers["x-ballast"] = "page";
-    const auto peer = access.identify("POST", headers, {});
-    ASSERT_TRUE(peer);
-    EXPECT_EQ(peer->role, Role::operator_);
+    EXPECT_FALSE(access.identify("POST", headers, {}));
 }
 
 TEST_F(Session, MakesNoLinks) {

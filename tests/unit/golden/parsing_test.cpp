@@ -96,7 +96,7 @@ std::vector<std::pair<std::string, Json::Value>> variants_of(const Json::Value& 
 
 TEST(Golden, RequestsWithStagesAreReadAsBefore) {
     const ballast::test::TemporaryFolder temporary;
-    const auto view = cluster_of(3, 3, {{"orders", 2, {{{0, 1, 2}, {0, 1, 2}}}}});
+    auto view = cluster_of(3, 3, {{"orders", 2, {{{0, 1, 2}, {0, 1, 2}}}}});
     AdminCluster cluster;
     cluster.folder = {temporary.path()};
     cluster.agents = [](const NodeIdentity&) { return std::make_unique<SilentAgent>(); };
@@ -111,6 +111,8 @@ TEST(Golden, RequestsWithStagesAreReadAsBefore) {
 
     ballast::test::GoldenLines lines;
     for (const auto& [kind, members] : kCompleteRequests) {
+        // The golden file has a migration that is refused.
+        view.nodes.front().offline_log_dirs = kind == OperationKind::kraft_migration ? 1 : 0;
         for (const auto& [name, request] : variants_of(parse_json(members).value())) {
             lines.insert(fmt::format("{} {} -> {}", to_string(kind), name,
                                      outcome_text(prepare_goal(kind, context, request))));

@@ -152,7 +152,7 @@ TEST(DocumentChange, MarksTheEndOfTieredStorage) {
 
 // `ballast up` makes such a change on a stopped cluster.
 TEST(DocumentChange, MarksTheRiskOfAChangeThatARunningClusterRefuses) {
-    const std::string kraft = "kafka: {version: 4.4.0}\nzookeeper: {replicas: 0}\n";
+    const std::string kraft = "kafka: {version: 4.0.2}\nzookeeper: {replicas: 0}\n";
     const auto found = change(kraft + "tls: {replication: true}", kraft);
     EXPECT_FALSE(found.refused.empty());
     EXPECT_TRUE(found.is_less_secure());

@@ -153,7 +153,7 @@ class KubernetesPlatformTest : public ::testing::Test {
                      [&](const document::Declarations& declared, ChartValues values) {
                          return store_chart_declarations(stored, declared, values);
                      }}),
-            boost::asio::detached);
+            [&](const std::exception_ptr&) { io.stop(); });  // The watch of its pod goes on.
         io.run();
         return words.value_or(std::vector<std::string>());
     }

@@ -232,7 +232,7 @@ TEST_F(KubernetesPlatformTest, MakesAPodAnewThatNeverRan) {
     server_.put("pods/demo-zookeeper-1", pod);
     EXPECT_THAT(first_words(),
                 ElementsAre(AllOf(HasSubstr("PODS_OUTDATED"), EndsWith(": kafka-0"))));
-    EXPECT_THAT(server_.ids("pods"), ElementsAre("pods/demo-kafka-0"));
+    EXPECT_THAT(server_.ids("pods"), ElementsAre("pods/demo-coordinator", "pods/demo-kafka-0"));
 }
 
 TEST_F(KubernetesPlatformTest, ClosesTheBudgetOfARoleThatItKnowsNothingOf) {
