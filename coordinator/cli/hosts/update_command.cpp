@@ -11,7 +11,6 @@
 #include "common/base/display_width.hpp"
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
-#include "common/base/program_checksum.hpp"
 #include "common/base/text.hpp"
 #include "common/base/version.hpp"
 #include "common/document/principals.hpp"
@@ -19,10 +18,10 @@
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/hosts/own_services.hpp"
 #include "coordinator/cli/hosts/running_versions.hpp"
 #include "coordinator/cli/node/agent_upgrade.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
-#include "coordinator/cli/operations/staged_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/host/client/interrupt_wait.hpp"
@@ -30,9 +29,7 @@
 #include "coordinator/host/service/host_programs.hpp"
 #include "coordinator/host/service/host_setup.hpp"
 #include "coordinator/operations/kinds.hpp"
-#include "coordinator/platform/attached/attachment.hpp"
 #include "coordinator/platform/hosts/machine_units.hpp"
-#include "coordinator/platform/local/program_folder.hpp"
 #include "coordinator/platform/placed_cluster.hpp"
 #include "coordinator/state/cluster_index.hpp"
 #include "coordinator/state/cluster_site.hpp"
@@ -41,73 +38,9 @@
 namespace ballast::cli {
 namespace {
 
-constexpr std::chrono::seconds kServiceRestarts{60};
-
-// One that does not answer is restarted too, because an earlier run may have been interrupted.
-Result<void> update_own_coordinator(const ClusterFolder& folder,
-                                    const std::function<Result<void>()>& restart,
-                                    Terminal& terminal) {
-    TRY(const auto program, sibling_program("ballast-coordinator"));
-    const RunningCoordinator installed{std::string(version()), program_checksum(program)};
-    const auto running = running_coordinator(folder);
-    if (running ? *running == installed : running.error().kind == ErrorKind::refused) {
-        return running ? Result<void>() : std::unexpected(running.error());
-    }
-    TRY_VOID(restart());
-    if (!repeat_until(kServiceRestarts, [&] { return running_coordinator(folder) == installed; })) {
-        return fail(
-            ErrorKind::timed_out,
-            fmt::format(
-                "the coordinator does not answer as {} yet; check its log. If its unit starts it "
-                "from another directory, install the programs there, and run that `ballast update`",
-                program.string()));
-    }
-    terminal.write(fmt::format("the coordinator now runs Ballast {}\n", version()));
-    return {};
-}
-
-Result<void> update_this_host(const JoinOutcome& site, Terminal& terminal) {
-    TRY(const auto record, read_machine_record(site.home));
-    if (record.coordinator) {
-        TRY_VOID(update_own_coordinator(
-            {site.home}, [&] { return restart_coordinator(site); }, terminal));
-    }
-    const HostServiceFiles files(site.home);
-    const auto is_current = [&] {
-        return read_file(files.version()) == std::string(version()) &&
-               read_file(files.checksum()) == own_checksum();
-    };
-    if (!is_present(files.credentials()) || is_current()) {
-        return {};
-    }
-    TRY_VOID(restart_host_service(site));
-    if (!repeat_until(kServiceRestarts, is_current)) {
-        return fail(ErrorKind::timed_out,
-                    fmt::format("the host service has not started as this build of Ballast {}; "
-                                "check its log, and that the package has replaced the programs of "
-                                "its unit",
-                                version()));
-    }
-    terminal.write(
-        fmt::format("the host service of {} now runs Ballast {}\n", site.host, version()));
-    return {};
-}
-
 Result<void> check_versions(const ClusterFolder& folder, bool allows_downgrade) {
     TRY_VOID(check_none_too_old(folder));
     return allows_downgrade ? Result<void>() : check_no_downgrade(folder);
-}
-
-// A new coordinator that cannot read the file would not start, and the cluster would have none.
-Result<void> check_client_file(const ClusterFolder& folder) {
-    TRY(const auto attachment, coordinator::read_attachment(folder));
-    if (const auto opened = coordinator::DirectCluster::open(attachment.connection); !opened) {
-        return fail(ErrorKind::refused,
-                    fmt::format("the coordinator was not replaced, because Ballast {} cannot use "
-                                "the cluster's client file: {}",
-                                version(), opened.error().message));
-    }
-    return {};
 }
 
 class ClusterUpdate {
@@ -120,17 +53,7 @@ class ClusterUpdate {
         if (site_of(folder_).deployment == Deployment::hosts) {
             TRY_VOID(update_hosts());
         } else {
-            if (const auto found = find_coordinator(folder_);
-                found && found->owner != ::geteuid()) {
-                return fail(ErrorKind::refused,
-                            "the coordinator would restart as another user; run the command as "
-                            "the user who owns " +
-                                folder_.root.string());
-            }
-            TRY_VOID(is_attached(folder_) ? check_client_file(folder_) : Result<void>());
-            TRY_VOID(allows_downgrade_ ? accept_downgrade(folder_, version()) : Result<void>());
-            TRY_VOID(update_own_coordinator(
-                folder_, [&] { return restart_local_coordinator(folder_); }, terminal_));
+            TRY_VOID(update_local_coordinator(folder_, allows_downgrade_, terminal_));
             if (!is_attached(folder_)) {
                 TRY(nodes_, current_nodes(folder_));
             }
@@ -330,9 +253,9 @@ class ClusterUpdate {
             const auto work = agent_upgrade_operation(folder_, request, nodes, terminal_);
             const auto begun = begin_operation(running, work.request, terminal_);
             if (!begun && begun.error().kind == ErrorKind::refused) {
-                open_steps.push_back(fmt::format(
-                    "repeat this command once the agents can be upgraded: {}",
-                    printable(begun.error().message)));
+                open_steps.push_back(
+                    fmt::format("repeat this command once the agents can be upgraded: {}",
+                                printable(begun.error().message)));
                 break;
             }
             TRY_VOID(begun);
@@ -344,7 +267,8 @@ class ClusterUpdate {
             if (code != coordinator::kNodeRefused && code != coordinator::kNodeSilent) {
                 return report_end(*end, terminal_);
             }
-            const auto done = std::min<std::size_t>((*end)["nodes_done"].asUInt(), nodes.size() - 1);
+            const auto done =
+                std::min<std::size_t>((*end)["nodes_done"].asUInt(), nodes.size() - 1);
             note_unchanged(nodes[done], printable((*end)["message"].asString()));
             nodes.erase(nodes.begin(), nodes.begin() + static_cast<std::ptrdiff_t>(done) + 1);
         }
@@ -360,9 +284,9 @@ class ClusterUpdate {
                             "if it is old, replace it with `ballast agent upgrade --binary`",
                             node.name, why));
         } else {
-            open_steps.push_back(fmt::format(
-                "{}; check that the host {} has the package, and repeat this command", why,
-                node.address));
+            open_steps.push_back(
+                fmt::format("{}; check that the host {} has the package, and repeat this command",
+                            why, node.address));
         }
     }
 

@@ -8,10 +8,6 @@
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/host/client/interrupt_wait.hpp"
 #include "coordinator/operations/kinds.hpp"
-#include "coordinator/platform/local/coordinator_process.hpp"
-#include "coordinator/platform/local/program_folder.hpp"
-#include "coordinator/state/file_lock.hpp"
-#include "coordinator/state/newest_version.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -19,18 +15,6 @@ namespace {
 constexpr const char* kStagedPlanPath = "/v1/plan/operation";
 
 }  // namespace
-
-Result<void> restart_local_coordinator(const ClusterFolder& folder) {
-    constexpr std::chrono::seconds kStops{10};
-    TRY(const auto lock, FileLock::take(folder.lock()));
-    TRY_VOID(check_not_downgraded(folder, "update"));
-    const SystemClock clock;
-    SystemProcesses processes;
-    TRY_VOID(stop_init(folder.coordinator(), "the coordinator", processes, clock,
-                       clock.steady() + kStops));
-    TRY_VOID(start_coordinator(folder, program_folder(), processes));
-    return {};
-}
 
 Result<Json::Value> plan_staged(const Json::Value& request, const ClusterChoice& choice) {
     constexpr std::chrono::seconds kPlans{60};

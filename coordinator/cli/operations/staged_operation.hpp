@@ -9,10 +9,6 @@
 
 namespace ballast::cli {
 
-// Starts it again with the installed program. Its journal lets it continue, and the nodes do not
-// notice. Errors: refused, timed_out, not_found, io.
-Result<void> restart_local_coordinator(const ClusterFolder& folder);
-
 // POST /v1/plan/operation. A coordinator that has just started gets half a minute to learn the
 // cluster's state. A refusal is part of the answer. Errors: as ask_coordinator().
 Result<Json::Value> plan_staged(const Json::Value& request, const ClusterChoice& choice);
