@@ -37,6 +37,7 @@ TEST_F(DeclaredObjects, AUnitThatAnOlderVersionStoredNeedsANewConfirmation) {
     replace(text, "10xs", "10ms");
     replace(record, "10xs", "10ms");
     replace(record, before, digest());
+    record = migrated_record(*record, *text);
 
     EXPECT_THAT(pass(), IsEmpty());
     EXPECT_FALSE(report_.is_outdated);

@@ -98,7 +98,7 @@ TEST_F(ReleasedObjects, TheMigrationLeavesTheirDataAlone) {
 // The same objects get what still earlier releases left: no annotations, readable secrets, and the
 // record of 0.2.0.
 TEST_F(ReleasedObjects, TheMigrationCompletesAfterACrashAtEachWrite) {
-    const std::string secret = "config: {my.password: hunter2}";
+    const std::string secret = "my.password: hunter2";
     const auto put_earlier = [&](const std::string& name, const char* key,
                                  const std::function<std::string(std::string)>& edit) {
         auto object = put("configmaps", name);
@@ -110,13 +110,13 @@ TEST_F(ReleasedObjects, TheMigrationCompletesAfterACrashAtEachWrite) {
     for (bool has_crashed = true; has_crashed; ++writes) {
         put("secrets", "demo-nodes");
         put_earlier("demo-born", "cluster.yaml", [&](std::string text) {
-            return text.replace(text.find("config: {}"), 10, secret);
+            return text.insert(text.find("offsets.topic.num.partitions"), secret + "\n    ");
         });
         put_earlier("demo-operations", "operation-2", [&](const std::string& text) {
             auto operation = parse_json(text).value();
             operation["document"]["revision"] = operation["document"]["before"] = "abc";
             operation["document"]["text"] =
-                "apiVersion: ballast/v1\nname: demo\nkafka: {" + secret + "}\n";
+                "apiVersion: ballast/v1\nname: demo\nkafka: {config: {" + secret + "}}\n";
             return to_json(operation);
         });
         put_earlier("demo-inventories", "applied-declarations", [](const std::string& /*text*/) {
