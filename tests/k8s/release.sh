@@ -59,7 +59,7 @@ install_release_of() {
   local tree images image
   tree=$("$here/../integration/released/build" "$1")
   images=$tree/build/images-$2
-  [ -e "$images/ballast-coordinator.tar" ] || "$tree/images/build" --yes --kafka "$2" --output "$images"
+  [ -e "$images/ballast-coordinator.tar" ] || "$tree/images/build" --yes --preset release --kafka "$2" --output "$images"
   for image in "$images"/*.tar; do
     in_node ctr images import "$image"
   done
