@@ -5,7 +5,9 @@
 #include <algorithm>
 #include <array>
 
+#include "common/base/display_width.hpp"
 #include "common/base/properties.hpp"
+#include "common/base/text.hpp"
 #include "common/base/utf8.hpp"
 #include "common/document/config_keys.hpp"
 #include "common/document/owned_keys.hpp"
@@ -17,7 +19,7 @@ constexpr std::string_view kImportableFiles =
     "give a server.properties or zoo.cfg, or UTF-8 YAML with KafkaTopic, KafkaUser or "
     "provisioning.topics";
 
-Result<void> check_keys_are_known(const ImportedProperties& properties) {
+Result<void> check_keys_are_known(const ImportedProperties& properties, std::string_view text) {
     // Plugins can have more settings than Kafka in a file, so few known keys are enough.
     constexpr std::size_t kMostPerKnownKey = 5;
     const std::array tables{document::ConfigKeys(Role::kafka, "3.9.2"),
@@ -46,11 +48,18 @@ Result<void> check_keys_are_known(const ImportedProperties& properties) {
                     fmt::format("Kafka and ZooKeeper know only {} of the file's {} keys; {}", known,
                                 properties.size(), kImportableFiles));
     }
-    // Whatever stands under a heading would lose its meaning.
-    for (const auto& [key, value] : properties) {
-        if (value.empty() && !key.contains('.') && !is_known(key)) {
+    // List items, and whatever stands under a heading, would lose their meaning. The error does not
+    // quote the line, because a lone word may be a password.
+    int number = 0;
+    for (const auto line : split(text, '\n')) {
+        ++number;
+        const auto content = trim(line);
+        const std::string key(content.substr(0, content.find_first_of(": \t")));
+        const auto found = properties.find(key);
+        if (found != properties.end() &&
+            (key == "-" || (found->second.empty() && !content.contains('=') && !is_known(key)))) {
             return fail(ErrorKind::invalid,
-                        fmt::format("the line '{}' is not a setting; {}", key, kImportableFiles));
+                        fmt::format("line {} is not a setting; {}", number, kImportableFiles));
         }
     }
     return {};
@@ -64,14 +73,14 @@ Result<ImportedProperties> read_server_properties(std::string_view text,
     if (properties.empty()) {
         return fail(ErrorKind::invalid, "the file has no settings");
     }
-    TRY_VOID(check_keys_are_known(properties));
+    TRY_VOID(check_keys_are_known(properties, text));
     const auto as_kafka_reads = parse_properties(from_latin1(text));
     for (const auto& [key, value] : properties) {
         if (!is_valid_utf8(key) || !is_valid_utf8(value)) {
             return fail(ErrorKind::invalid,
                         fmt::format("the setting {} is not UTF-8; write each character that is not "
                                     "ASCII as \\uXXXX, such as \\u00fc for ü",
-                                    key));
+                                    printable(key)));
         }
         if (as_kafka_reads.contains(key) && as_kafka_reads.at(key) != value) {
             warnings.push_back(

@@ -20,8 +20,12 @@ TEST(ImportMeaning, RefusesOtherFormats) {
     const std::pair<const char*, const char*> rows[]{
         {"controller:\n  replicaCount: 3\n", "know only 0"},
         {"# values\nimage: \"kafka\"\n", "know only 0"},
-        {"config:\n  num.partitions: 3\n", "'config' is not a setting"},
-        {"---\nnum.partitions: 3\n", "'---' is not a setting"},
+        {"config:\n  num.partitions: 3\n", "line 1 is not a setting"},
+        {"---\nnum.partitions: 3\n", "line 1 is not a setting"},
+        {"# sizes\r\nkafka.a:\r\n  num.partitions: 3\r\nkafka.b:\r\n  num.partitions: 6\r\n",
+         "line 2 is not a setting"},
+        {"log.cleanup.policy:\n  - compact\n", "line 2 is not a setting"},
+        {"broker.id=1\nplugin.gr\xfcn=1\n", "plugin.gr\uFFFDn is not UTF-8"},
         {R"({"num.partitions": 3})", "know only 0"},
         {"[Service]\nUser=kafka\n", "know only 0"},
         {"KAFKA_NUM_PARTITIONS=3\n", "know only 0"},
@@ -35,6 +39,22 @@ TEST(ImportMeaning, RefusesOtherFormats) {
         ASSERT_FALSE(read) << text;
         EXPECT_THAT(read.error().message, HasSubstr(why));
     }
+}
+
+TEST(ImportMeaning, DoesNotQuoteALoneWord) {
+    std::vector<std::string> warnings;
+    const auto read = read_server_properties("ssl.keystore.password=\nS3cret\n", warnings);
+    ASSERT_FALSE(read);
+    EXPECT_THAT(read.error().message, HasSubstr("line 2 is not a setting"));
+    EXPECT_THAT(read.error().message, Not(HasSubstr("S3cret")));
+}
+
+TEST(ImportMeaning, AcceptsEmptySettingsOfPlugins) {
+    std::vector<std::string> warnings;
+    const auto read = read_server_properties(
+        "tickTime=2000\nexporter=\nplugin.prefix =\nplugin.words=a \\\n  - b\n", warnings);
+    ASSERT_TRUE(read) << read.error().message;
+    EXPECT_EQ(read->size(), 4U);
 }
 
 TEST(ImportMeaning, NamesTheValuesAndListenersThatItDrops) {
