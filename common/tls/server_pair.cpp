@@ -90,13 +90,9 @@ Result<Certificates> read_certificates(const std::filesystem::path& file, bool o
                    : std::move(store.chain);
     }
     TRY(const auto content, read_file(file, kLargest));
-    const auto text = without_mark(content);
-    const Buffer buffer(BIO_new_mem_buf(text.data(), static_cast<int>(text.size())));
-    Certificates found;
-    while (Certificate next{PEM_read_bio_X509(buffer.get(), nullptr, nullptr, nullptr)}) {
-        found.push_back(std::move(next));
-    }
-    ERR_clear_error();  // the end of the text
+    // Clients and `ballast certificates` read this file as it is, so UTF-16 is not converted.
+    // OpenSSL skips a UTF-8 byte order mark.
+    auto found = parse_chain(content);
     return found.empty() ? Result<Certificates>(unusable(file, "contains no PEM certificate"))
                          : std::move(found);
 }

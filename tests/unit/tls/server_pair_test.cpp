@@ -79,6 +79,15 @@ TEST_F(ServerPairTest, IsTheSameHoweverItWasSaved) {
     EXPECT_EQ(odd->pair, plain);
 }
 
+TEST_F(ServerPairTest, RefusesACertificateInUtf16) {
+    std::string wide = "\xFF\xFE";
+    for (const char letter : certificate_) {
+        wide += {letter, '\0'};
+    }
+    certificate_ = wide;
+    EXPECT_THAT(why(), HasSubstr("tls.crt contains no PEM certificate"));
+}
+
 TEST_F(ServerPairTest, SaysWhatIsWrong) {
     const auto good = std::tuple(authority_text_, certificate_, key_);
     const auto wrong = [&](auto change) {
