@@ -6,18 +6,18 @@
 #include <sys/file.h>
 #include <unistd.h>
 
-#include <boost/asio/steady_timer.hpp>
 #include <boost/asio/this_coro.hpp>
-#include <boost/asio/use_awaitable.hpp>
 #include <cerrno>
 
 #include "agent/archive/archive_key.hpp"
 #include "agent/archive/class_path.hpp"
 #include "agent/archive/scratch_node.hpp"
 #include "agent/health/probe.hpp"
+#include "common/base/descriptor.hpp"
 #include "common/base/files.hpp"
 #include "common/base/text.hpp"
 #include "common/document/document.hpp"
+#include "common/net/pause.hpp"
 
 namespace ballast::agent {
 namespace {
@@ -28,30 +28,6 @@ using std::chrono::seconds;
 
 constexpr seconds kServePatience{90};
 constexpr seconds kStopPatience{60};
-
-// Held while an archive is made, so that it is made once.
-class MakerLock {
-  public:
-    explicit MakerLock(const std::filesystem::path& file)
-        : fd_(::open(file.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600)) {}
-    ~MakerLock() {
-        if (fd_ >= 0) {
-            ::close(fd_);
-        }
-    }
-    bool is_open() const { return fd_ >= 0; }
-    MakerLock(const MakerLock&) = delete;
-    MakerLock& operator=(const MakerLock&) = delete;
-    bool try_take() const { return ::flock(fd_, LOCK_EX | LOCK_NB) == 0; }
-
-  private:
-    int fd_;
-};
-
-net::awaitable<void> pause(milliseconds time) {
-    net::steady_timer timer(co_await net::this_coro::executor, time);
-    co_await timer.async_wait(net::use_awaitable);
-}
 
 // Or until it has ended, as a JVM does that refuses its options.
 net::awaitable<Result<void>> until_serving(const ArchiveOrder& order, Role role,
@@ -138,12 +114,14 @@ net::awaitable<Result<ArchiveOutcome>> make_archive(ArchiveOrder order) {
     CO_TRY(const auto key, archive_key(order.java_home, jars));
     ArchiveOutcome outcome{archive_file(order.output, key, order.role), false};
     CO_TRY_VOID(make_folders(outcome.file.parent_path(), 0700));
-    const MakerLock lock(outcome.file.string() + ".lock");
+    // It is held while the archive is made, so that it is made once.
+    const Descriptor lock(
+        ::open((outcome.file.string() + ".lock").c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600));
     if (!lock.is_open()) {
         co_return std::unexpected(system_error("cannot lock " + outcome.file.string(), errno));
     }
-    while (!lock.try_take()) {
-        co_await pause(milliseconds{100});
+    while (::flock(lock.get(), LOCK_EX | LOCK_NB) != 0) {
+        co_await async_pause(milliseconds{100});
     }
     if (::access(outcome.file.c_str(), R_OK) == 0) {
         co_return outcome;

@@ -6,30 +6,19 @@
 #include <array>
 #include <cerrno>
 
+#include "common/base/descriptor.hpp"
+
 namespace ballast::agent {
 namespace {
 
 constexpr std::string_view kProbe = ".ballast-probe";
 
-bool write_all(int fd, FileCalls& calls) {
-    const std::array<char, 4096> block{};
-    for (std::size_t done = 0; done < block.size();) {
-        const auto written = calls.write(fd, block.data() + done, block.size() - done);
-        if (written < 0 && errno == EINTR) {
-            continue;
-        }
-        if (written < 0) {
-            return false;
-        }
-        done += static_cast<std::size_t>(written);
-    }
-    return true;
-}
-
 // 0, or the errno of what failed first.
 int write_and_close(int fd, FileCalls& calls) {
-    int error = write_all(fd, calls) && calls.fsync(fd) == 0 ? 0 : errno;
-    if (calls.close(fd) != 0 && error == 0) {
+    Descriptor out(fd, calls);
+    const std::array<char, 4096> block{};
+    int error = out.write_all({block.data(), block.size()}) && calls.fsync(fd) == 0 ? 0 : errno;
+    if (out.close() != 0 && error == 0) {
         error = errno;
     }
     return error;

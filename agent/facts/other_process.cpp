@@ -6,7 +6,7 @@
 #include <cstdio>
 
 #include "agent/facts/command_line.hpp"
-#include "agent/facts/descriptor.hpp"
+#include "common/base/descriptor.hpp"
 #include "common/base/files.hpp"
 #include "common/base/text.hpp"
 

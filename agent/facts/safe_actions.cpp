@@ -11,11 +11,11 @@ extern "C" {  // glibc 2.36 forgets to say so
 #include <vector>
 
 #include "agent/config/zookeeper_config.hpp"
-#include "agent/facts/descriptor.hpp"
 #include "agent/facts/disk_reserve.hpp"
 #include "agent/facts/durable_folder.hpp"
 #include "agent/facts/full_disk.hpp"
 #include "agent/facts/zookeeper_dir.hpp"
+#include "common/base/descriptor.hpp"
 #include "common/base/units.hpp"
 
 namespace ballast::agent {

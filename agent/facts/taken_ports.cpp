@@ -4,9 +4,9 @@
 
 #include <cerrno>
 
-#include "agent/facts/descriptor.hpp"
 #include "agent/facts/other_process.hpp"
 #include "agent/facts/socket_owner.hpp"
+#include "common/base/descriptor.hpp"
 #include "common/net/address.hpp"
 
 namespace ballast::agent {

@@ -6,11 +6,11 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <cerrno>
 #include <charconv>
 #include <cstring>
 #include <optional>
 
+#include "common/base/descriptor.hpp"
 #include "common/base/files.hpp"
 
 namespace ballast::agent::jmx {
@@ -60,22 +60,6 @@ Result<void> add_entry(std::string_view entry, PerfCounters& out) {
     }
     return {};  // no other kind is in use
 }
-
-class Descriptor {
-  public:
-    explicit Descriptor(int fd) : fd_(fd) {}
-    ~Descriptor() {
-        if (fd_ >= 0) {
-            ::close(fd_);
-        }
-    }
-    Descriptor(const Descriptor&) = delete;
-    Descriptor& operator=(const Descriptor&) = delete;
-    int get() const { return fd_; }
-
-  private:
-    int fd_;
-};
 
 struct JvmProcess {
     uid_t user = 0;         // the effective one
@@ -133,10 +117,8 @@ std::optional<std::string> read_if_owned(const std::filesystem::path& file, uid_
     std::string bytes(static_cast<std::size_t>(info.st_size), '\0');
     std::size_t have = 0;
     while (have < bytes.size()) {
-        const auto count = ::read(fd.get(), bytes.data() + have, bytes.size() - have);
-        if (count < 0 && errno == EINTR) {
-            continue;
-        }
+        const auto count =
+            TEMP_FAILURE_RETRY(::read(fd.get(), bytes.data() + have, bytes.size() - have));
         if (count <= 0) {
             break;
         }

@@ -54,10 +54,8 @@ Result<bool> FileScanner::fill() {
     }
     const std::size_t before = buffer_.size();
     buffer_.resize(before + size);
-    ssize_t got = 0;
-    do {
-        got = ::pread(fd_, buffer_.data() + before, size, static_cast<off_t>(offset_));
-    } while (got < 0 && errno == EINTR);
+    const ssize_t got = TEMP_FAILURE_RETRY(
+        ::pread(fd_, buffer_.data() + before, size, static_cast<off_t>(offset_)));
     if (got < 0) {
         return std::unexpected(system_error("cannot read a log file", errno));
     }

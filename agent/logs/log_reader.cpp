@@ -8,6 +8,7 @@
 #include <deque>
 
 #include "agent/logs/file_scanner.hpp"
+#include "common/base/descriptor.hpp"
 
 namespace ballast::agent {
 
@@ -17,25 +18,16 @@ namespace {
 constexpr auto kWriteSlack = std::chrono::minutes(1);
 
 struct OpenFile {
-    int fd = -1;
+    Descriptor fd;
     std::uint64_t size = 0;
     WallTime written;
-
-    OpenFile() = default;
-    OpenFile(const OpenFile&) = delete;
-    OpenFile& operator=(const OpenFile&) = delete;
-    ~OpenFile() {
-        if (fd >= 0) {
-            ::close(fd);
-        }
-    }
 };
 
 std::unique_ptr<OpenFile> open_log(const std::filesystem::path& path) {
     auto file = std::make_unique<OpenFile>();
-    file->fd = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+    file->fd = Descriptor(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK));
     struct stat info = {};
-    if (file->fd < 0 || ::fstat(file->fd, &info) != 0 || !S_ISREG(info.st_mode)) {
+    if (!file->fd.is_open() || ::fstat(file->fd.get(), &info) != 0 || !S_ISREG(info.st_mode)) {
         return nullptr;
     }
     file->size = static_cast<std::uint64_t>(info.st_size);
@@ -107,7 +99,7 @@ class LogReader::Impl {
         scanner_.reset();
         if (current_ < files_.size()) {
             const OpenFile& file = *files_[current_];
-            scanner_.emplace(file.fd, offset, file.size, file.written);
+            scanner_.emplace(file.fd.get(), offset, file.size, file.written);
         }
     }
 
@@ -137,7 +129,7 @@ class LogReader::Impl {
 
     Result<std::deque<std::uint64_t>> last_matches(const OpenFile& file, std::size_t count) const {
         std::deque<std::uint64_t> places;
-        FileScanner scanner(file.fd, 0, file.size, file.written);
+        FileScanner scanner(file.fd.get(), 0, file.size, file.written);
         while (true) {
             TRY_VOID(check_time());
             TRY(const auto found, scanner.next());

@@ -6,7 +6,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <cerrno>
 #include <system_error>
 
 #include "common/base/utf8.hpp"
@@ -47,7 +46,6 @@ LogStore::LogStore(LogStoreOptions options) : options_(std::move(options)) {
 
 LogStore::~LogStore() {
     writer_.reset();
-    close_file();
 }
 
 void LogStore::append(const LogEntry& entry) {
@@ -75,22 +73,15 @@ std::shared_ptr<LogFollower> LogStore::follow(LogMatcher matcher) {
 
 bool LogStore::open_file() {
     const auto file = rotated(options_.folder, options_.name, 0);
-    fd_ = ::open(file.c_str(), O_RDWR | O_APPEND | O_CREAT | O_CLOEXEC, 0640);
+    file_ = Descriptor(::open(file.c_str(), O_RDWR | O_APPEND | O_CREAT | O_CLOEXEC, 0640));
     struct stat info = {};
-    if (fd_ < 0 || ::fstat(fd_, &info) != 0) {
-        close_file();
+    if (!file_.is_open() || ::fstat(file_.get(), &info) != 0) {
+        file_.close();
         return false;
     }
     size_ = static_cast<std::uint64_t>(info.st_size);
-    torn_ = !ends_in_line_feed(fd_, size_);
+    torn_ = !ends_in_line_feed(file_.get(), size_);
     return true;
-}
-
-void LogStore::close_file() {
-    if (fd_ >= 0) {
-        ::close(fd_);
-        fd_ = -1;
-    }
 }
 
 // NAME.log.N-1 goes, each other file moves up by one, NAME.log becomes NAME.log.1.
@@ -107,27 +98,24 @@ bool LogStore::rotate() {
             error.clear();
         }
     }
-    close_file();
+    file_.close();
     return !error && open_file();
 }
 
 bool LogStore::write_line(std::string_view line) {
-    if (fd_ < 0 && !open_file()) {
+    if (!file_.is_open() && !open_file()) {
         return false;
     }
     if (size_ > 0 && size_ + line.size() > options_.file_bytes && !rotate()) {
         return false;
     }
     const std::string whole = (torn_ ? "\n" : "") + std::string(line);
-    ssize_t written = 0;
-    do {
-        written = ::write(fd_, whole.data(), whole.size());
-    } while (written < 0 && errno == EINTR);
+    const ssize_t written = TEMP_FAILURE_RETRY(::write(file_.get(), whole.data(), whole.size()));
     if (written < 0) {
         return false;
     }
     const bool complete = static_cast<std::size_t>(written) == whole.size();
-    if (!complete && ::ftruncate(fd_, static_cast<off_t>(size_)) == 0) {
+    if (!complete && ::ftruncate(file_.get(), static_cast<off_t>(size_)) == 0) {
         return false;
     }
     torn_ = !complete;

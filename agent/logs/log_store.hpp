@@ -13,6 +13,7 @@
 #include "agent/logs/log_entry.hpp"
 #include "agent/logs/log_follower.hpp"
 #include "agent/logs/writer_thread.hpp"
+#include "common/base/descriptor.hpp"
 
 namespace ballast::agent {
 
@@ -59,7 +60,7 @@ class LogStore {
 
   private:
     LogStoreOptions options_;
-    int fd_ = -1;
+    Descriptor file_;
     std::uint64_t size_ = 0;
     bool torn_ = false;  // the file ends in half a line
     std::atomic<std::uint64_t> dropped_ = 0;
@@ -68,7 +69,6 @@ class LogStore {
     std::unique_ptr<WriterThread> writer_ = std::make_unique<WriterThread>();  // It owns the file.
 
     bool open_file();
-    void close_file();
     bool rotate();
     bool write_line(std::string_view line);
     void remember(const LogEntry& entry);

@@ -12,6 +12,7 @@
 #include <boost/process/v2/process.hpp>
 #include <boost/process/v2/stdio.hpp>
 
+#include "common/base/descriptor.hpp"
 #include "common/base/files.hpp"
 
 namespace ballast::agent {
@@ -129,13 +130,10 @@ Result<std::unique_ptr<ShortProcess>> ShortProcess::start(
     if (argv.empty()) {
         return fail(ErrorKind::io, "cannot run an empty command");
     }
-    const int in = ::open("/dev/null", O_RDONLY | O_CLOEXEC);
-    const int out = ::open(log.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
-    if (in < 0 || out < 0) {
-        const int reason = errno;
-        ::close(in);
-        ::close(out);
-        return std::unexpected(system_error("cannot write " + log.string(), reason));
+    const Descriptor in(::open("/dev/null", O_RDONLY | O_CLOEXEC));
+    const Descriptor out(::open(log.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600));
+    if (!in.is_open() || !out.is_open()) {
+        return std::unexpected(system_error("cannot write " + log.string(), errno));
     }
     Environment entries;
     for (const auto& entry : environment) {
@@ -146,9 +144,7 @@ Result<std::unique_ptr<ShortProcess>> ShortProcess::start(
     boost::system::error_code error;
     auto started =
         launcher(executor, error, argv[0], std::vector<std::string>(argv.begin() + 1, argv.end()),
-                 std::move(entries), Streams{in, out}, CleanChild{});
-    ::close(in);
-    ::close(out);
+                 std::move(entries), Streams{in.get(), out.get()}, CleanChild{});
     if (error) {
         if (launcher.pid > 0) {
             ::waitpid(launcher.pid, nullptr, 0);

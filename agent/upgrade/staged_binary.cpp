@@ -7,7 +7,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
 #include <cerrno>
 #include <memory>
 #include <string>
@@ -15,6 +14,7 @@
 #include <vector>
 
 #include "common/base/bytes.hpp"
+#include "common/base/descriptor.hpp"
 #include "common/base/text.hpp"
 
 namespace ballast::agent {
@@ -23,25 +23,6 @@ namespace {
 constexpr std::string_view kPrefix = "ballast-agent-";
 constexpr std::size_t kDigitsInName = 12;
 constexpr std::string_view kElfMagic = "\x7f\x45LF";
-
-class OpenFile {
-  public:
-    OpenFile(FileCalls& calls, int fd) : calls_(calls), fd_(fd) {}
-    OpenFile(const OpenFile&) = delete;
-    OpenFile& operator=(const OpenFile&) = delete;
-    ~OpenFile() {
-        if (fd_ >= 0) {
-            calls_.close(fd_);
-        }
-    }
-    explicit operator bool() const { return fd_ >= 0; }
-    int get() const { return fd_; }
-    int close() { return calls_.close(std::exchange(fd_, -1)); }
-
-  private:
-    FileCalls& calls_;
-    int fd_;
-};
 
 class Sha256 {
   public:
@@ -65,26 +46,7 @@ Error sync_error(const std::filesystem::path& file) {
     return system_error("cannot sync " + file.string(), errno);
 }
 
-// Hands `file` on piece by piece; the first piece is at least as long as the magic, if the file is.
-template <class Take>
-Result<void> read_all(const OpenFile& file, const std::filesystem::path& name, const Take& take) {
-    std::array<char, std::size_t{64} << 10U> chunk;
-    for (;;) {
-        const ssize_t got = ::read(file.get(), chunk.data(), chunk.size());
-        if (got < 0 && errno == EINTR) {
-            continue;
-        }
-        if (got < 0) {
-            return std::unexpected(system_error("cannot read " + name.string(), errno));
-        }
-        if (got == 0) {
-            return {};
-        }
-        TRY_VOID(take(std::string_view(chunk.data(), static_cast<std::size_t>(got))));
-    }
-}
-
-Result<void> check_source(const OpenFile& file, const std::filesystem::path& source) {
+Result<void> check_source(const Descriptor& file, const std::filesystem::path& source) {
     struct stat facts{};
     if (::fstat(file.get(), &facts) != 0) {
         return std::unexpected(system_error("cannot access " + source.string(), errno));
@@ -115,36 +77,26 @@ Result<void> check_source(const OpenFile& file, const std::filesystem::path& sou
 
 // The sum of what is staged under this name; empty where nothing is.
 std::string staged_sum(const std::filesystem::path& target, FileCalls& calls) {
-    const OpenFile file(calls, ::open(target.c_str(), O_RDONLY | O_CLOEXEC | O_NOFOLLOW));
+    const Descriptor file(::open(target.c_str(), O_RDONLY | O_CLOEXEC | O_NOFOLLOW), calls);
     Sha256 sum;
-    const auto read = !file ? fail(ErrorKind::not_found, "")
-                            : read_all(file, target, [&](std::string_view bytes) -> Result<void> {
-                                  sum.add(bytes);
-                                  return {};
-                              });
+    const auto read = !file.is_open()
+                          ? fail(ErrorKind::not_found, "")
+                          : file.read_all(target, [&](std::string_view bytes) -> Result<void> {
+                                sum.add(bytes);
+                                return {};
+                            });
     return read ? sum.hex() : std::string();
-}
-
-Result<void> write_all(const OpenFile& out, std::string_view bytes,
-                       const std::filesystem::path& name, FileCalls& calls) {
-    while (!bytes.empty()) {
-        const ssize_t written = calls.write(out.get(), bytes.data(), bytes.size());
-        if (written < 0 && errno != EINTR) {
-            return std::unexpected(system_error("cannot write " + name.string(), errno));
-        }
-        bytes.remove_prefix(static_cast<std::size_t>(std::max<ssize_t>(written, 0)));
-    }
-    return {};
 }
 
 // The whole source, checked, under the temporary name and on the disk.
 Result<void> copy(const std::filesystem::path& source, std::string_view sha256,
                   const std::filesystem::path& temporary, FileCalls& calls) {
     // Not blocked by a FIFO, whose refusal comes next.
-    const OpenFile in(calls, source.is_absolute()
-                                 ? ::open(source.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK)
-                                 : (errno = ENOENT, -1));
-    if (!in) {
+    const Descriptor in(source.is_absolute()
+                            ? ::open(source.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK)
+                            : (errno = ENOENT, -1),
+                        calls);
+    if (!in.is_open()) {
         auto error = system_error("cannot open " + source.string() +
                                       ", which must be an absolute path on the node's host",
                                   errno);
@@ -153,13 +105,14 @@ Result<void> copy(const std::filesystem::path& source, std::string_view sha256,
     TRY_VOID(check_source(in, source));
     constexpr int kFlags = O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW;
     calls.unlink(temporary);  // what a crash left
-    OpenFile out(calls, calls.open(temporary, kFlags, 0700));
-    if (!out) {
+    Descriptor out(calls.open(temporary, kFlags, 0700), calls);
+    if (!out.is_open()) {
         return std::unexpected(system_error("cannot create " + temporary.string(), errno));
     }
     Sha256 sum;
     std::uintmax_t size = 0;
-    TRY_VOID(read_all(in, source, [&](std::string_view bytes) -> Result<void> {
+    // The first piece is at least as long as the magic, if the file is.
+    TRY_VOID(in.read_all(source, [&](std::string_view bytes) -> Result<void> {
         if (size == 0 && !bytes.starts_with(kElfMagic)) {
             return fail(ErrorKind::invalid,
                         source.string() + " is not a Linux executable: it has no ELF header",
@@ -171,7 +124,10 @@ Result<void> copy(const std::filesystem::path& source, std::string_view sha256,
                         "UNSAFE_BINARY");
         }
         sum.add(bytes);
-        return write_all(out, bytes, temporary, calls);
+        if (!out.write_all(bytes)) {
+            return std::unexpected(system_error("cannot write " + temporary.string(), errno));
+        }
+        return {};
     }));
     if (size == 0) {
         return fail(ErrorKind::invalid, source.string() + " is empty", "NOT_A_PROGRAM");
@@ -245,8 +201,8 @@ Result<std::filesystem::path> stage_binary(const std::filesystem::path& source,
         }
     }
     // Also where it was there: a crash may have come between its name and this.
-    const OpenFile directory(calls, calls.open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC, 0));
-    if (!directory || calls.fsync(directory.get()) != 0) {
+    const Descriptor directory(calls.open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC, 0), calls);
+    if (!directory.is_open() || calls.fsync(directory.get()) != 0) {
         return std::unexpected(sync_error(folder));
     }
     remove_old(folder, target, in_use, calls);

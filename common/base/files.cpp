@@ -9,42 +9,10 @@
 #include <cstring>
 #include <system_error>
 
+#include "common/base/descriptor.hpp"
+
 namespace ballast {
 namespace {
-
-// Closes on every path; close() on purpose reports its error.
-class Descriptor {
-  public:
-    Descriptor(FileCalls& calls, int fd) : calls_(calls), fd_(fd) {}
-    Descriptor(const Descriptor&) = delete;
-    Descriptor& operator=(const Descriptor&) = delete;
-    ~Descriptor() {
-        if (fd_ >= 0) {
-            calls_.close(fd_);
-        }
-    }
-    int get() const { return fd_; }
-    int close() { return calls_.close(std::exchange(fd_, -1)); }
-
-  private:
-    FileCalls& calls_;
-    int fd_;
-};
-
-Result<void> write_all(FileCalls& calls, int fd, std::string_view content,
-                       const std::filesystem::path& file) {
-    while (!content.empty()) {
-        const ssize_t written = calls.write(fd, content.data(), content.size());
-        if (written < 0 && errno == EINTR) {
-            continue;
-        }
-        if (written < 0) {
-            return std::unexpected(system_error("cannot write " + file.string(), errno));
-        }
-        content.remove_prefix(static_cast<std::size_t>(written));
-    }
-    return {};
-}
 
 Result<void> write_and_sync(FileCalls& calls, const std::filesystem::path& file,
                             std::string_view content, mode_t mode) {
@@ -55,11 +23,13 @@ Result<void> write_and_sync(FileCalls& calls, const std::filesystem::path& file,
         calls.unlink(file);
         fd = calls.open(file, kFlags, mode);
     }
-    Descriptor out(calls, fd);
-    if (out.get() < 0) {
+    Descriptor out(fd, calls);
+    if (!out.is_open()) {
         return std::unexpected(system_error("cannot create " + file.string(), errno));
     }
-    TRY_VOID(write_all(calls, out.get(), content, file));
+    if (!out.write_all(content)) {
+        return std::unexpected(system_error("cannot write " + file.string(), errno));
+    }
     if (calls.fsync(out.get()) != 0 || out.close() != 0) {
         return std::unexpected(system_error("cannot sync " + file.string(), errno));
     }
@@ -79,8 +49,8 @@ Result<void> put_in_place(FileCalls& calls, const std::filesystem::path& tempora
         return std::unexpected(system_error("cannot rename to " + file.string(), error));
     }
     const auto folder = folder_of(file);
-    const Descriptor directory(calls, calls.open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC, 0));
-    if (directory.get() < 0 || calls.fsync(directory.get()) != 0) {
+    const Descriptor directory(calls.open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC, 0), calls);
+    if (!directory.is_open() || calls.fsync(directory.get()) != 0) {
         return std::unexpected(system_error("cannot sync " + folder.string(), errno));
     }
     return {};
@@ -116,32 +86,46 @@ Error system_error(const std::string& what, int error_number) {
     return {ErrorKind::io, what + ": " + std::generic_category().message(error_number), {}};
 }
 
+bool Descriptor::write_all(std::string_view bytes) const {
+    while (!bytes.empty()) {
+        const ssize_t written = TEMP_FAILURE_RETRY(calls_->write(fd_, bytes.data(), bytes.size()));
+        if (written < 0) {
+            return false;
+        }
+        bytes.remove_prefix(static_cast<std::size_t>(written));
+    }
+    return true;
+}
+
+Result<void> Descriptor::read_all(const std::filesystem::path& name,
+                                  const std::function<Result<void>(std::string_view)>& take) const {
+    std::string chunk(64U << 10U, '\0');
+    while (const ssize_t got = TEMP_FAILURE_RETRY(::read(fd_, chunk.data(), chunk.size()))) {
+        if (got < 0) {
+            return std::unexpected(system_error("cannot read " + name.string(), errno));
+        }
+        TRY_VOID(take({chunk.data(), static_cast<std::size_t>(got)}));
+    }
+    return {};
+}
+
 Result<std::string> read_file(const std::filesystem::path& file, std::size_t limit) {
-    Descriptor in(system_files(), ::open(file.c_str(), O_RDONLY | O_CLOEXEC));
-    if (in.get() < 0) {
+    const Descriptor in(::open(file.c_str(), O_RDONLY | O_CLOEXEC));
+    if (!in.is_open()) {
         auto error = system_error("cannot read " + file.string(), errno);
         error.kind = errno == ENOENT ? ErrorKind::not_found : ErrorKind::io;
         return std::unexpected(std::move(error));
     }
     std::string content;
-    std::string chunk(64U << 10U, '\0');
-    for (;;) {
-        const ssize_t got = ::read(in.get(), chunk.data(), chunk.size());
-        if (got < 0 && errno == EINTR) {
-            continue;
-        }
-        if (got < 0) {
-            return std::unexpected(system_error("cannot read " + file.string(), errno));
-        }
-        if (got == 0) {
-            return content;
-        }
-        content.append(chunk, 0, static_cast<std::size_t>(got));
+    TRY_VOID(in.read_all(file, [&](std::string_view piece) -> Result<void> {
+        content += piece;
         if (content.size() > limit) {
             return fail(ErrorKind::io, "cannot read " + file.string() + ": larger than " +
                                            std::to_string(limit) + " bytes");
         }
-    }
+        return {};
+    }));
+    return content;
 }
 
 Result<void> write_file_durably(const std::filesystem::path& file, std::string_view content,
@@ -156,8 +140,8 @@ Result<void> write_file_durably(const std::filesystem::path& file, std::string_v
 
 Result<void> rename_durably(const std::filesystem::path& finished,
                             const std::filesystem::path& file, FileCalls& calls) {
-    const Descriptor content(calls, calls.open(finished, O_RDONLY | O_CLOEXEC, 0));
-    if (content.get() < 0 || calls.fsync(content.get()) != 0) {
+    const Descriptor content(calls.open(finished, O_RDONLY | O_CLOEXEC, 0), calls);
+    if (!content.is_open() || calls.fsync(content.get()) != 0) {
         return std::unexpected(system_error("cannot sync " + finished.string(), errno));
     }
     return put_in_place(calls, finished, file);

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "common/base/clock.hpp"
+#include "common/base/descriptor.hpp"
 #include "common/base/files.hpp"
 #include "common/base/text.hpp"
 
@@ -24,11 +25,7 @@ Result<int> open_lock(const std::filesystem::path& file) {
 }
 
 int flock_again(int fd, int operation) {
-    int result = 0;
-    do {
-        result = ::flock(fd, operation);
-    } while (result != 0 && errno == EINTR);
-    return result;
+    return static_cast<int>(TEMP_FAILURE_RETRY(::flock(fd, operation)));
 }
 
 }  // namespace
@@ -93,13 +90,9 @@ Result<FileLock> FileLock::take(const std::filesystem::path& file) {
 }
 
 bool is_locked(const std::filesystem::path& file) {
-    const int fd = ::open(file.c_str(), O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
-    if (fd < 0) {
-        return false;
-    }
-    const bool locked = flock_again(fd, LOCK_SH | LOCK_NB) != 0 && errno == EWOULDBLOCK;
-    ::close(fd);
-    return locked;
+    const Descriptor lock(::open(file.c_str(), O_RDONLY | O_CLOEXEC | O_NOFOLLOW));
+    return lock.is_open() && flock_again(lock.get(), LOCK_SH | LOCK_NB) != 0 &&
+           errno == EWOULDBLOCK;
 }
 
 }  // namespace ballast

@@ -4,11 +4,11 @@
 
 #include <algorithm>
 #include <array>
-#include <fstream>
 #include <optional>
 #include <sstream>
 
 #include "common/base/clock.hpp"
+#include "common/base/files.hpp"
 
 namespace ballast::agent::metrics {
 
@@ -182,13 +182,6 @@ const Row* row_of(const jmx::ObjectName& name) {
     return found == kRows.end() ? nullptr : &*found;
 }
 
-std::string read_text(const std::filesystem::path& file) {
-    std::ifstream stream(file);
-    std::ostringstream text;
-    text << stream.rdbuf();
-    return text.str();
-}
-
 // A line like "Max open files   1024   4096   files".
 std::optional<double> soft_limit(const std::string& limits, const std::string& name) {
     const auto at = limits.find(name);
@@ -217,7 +210,7 @@ std::optional<double> open_files(const std::filesystem::path& folder) {
 }
 
 std::optional<double> boot_time(const std::filesystem::path& proc) {
-    std::istringstream lines(read_text(proc / "stat"));
+    std::istringstream lines(read_file(proc / "stat").value_or(""));
     std::string word;
     double value = 0;
     while (lines >> word) {
@@ -250,7 +243,7 @@ std::vector<Family> jvm_families(std::span<const jmx::Bean> beans) {
 
 std::vector<Family> process_families(pid_t pid, const std::filesystem::path& proc) {
     const auto folder = proc / std::to_string(pid);
-    const auto stat = read_text(folder / "stat");
+    const auto stat = read_file(folder / "stat").value_or("");
     const auto behind_name = stat.rfind(')');
     if (behind_name == std::string::npos) {
         return {};
@@ -281,7 +274,7 @@ std::vector<Family> process_families(pid_t pid, const std::filesystem::path& pro
     out.add("process_open_fds", Type::gauge, "Open file descriptors of the JVM", {},
             open_files(folder / "fd"));
     out.add("process_max_fds", Type::gauge, "Maximum number of open file descriptors of the JVM",
-            {}, soft_limit(read_text(folder / "limits"), "Max open files"));
+            {}, soft_limit(read_file(folder / "limits").value_or(""), "Max open files"));
     return out.take();
 }
 

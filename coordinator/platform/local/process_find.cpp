@@ -6,6 +6,7 @@
 #include <cerrno>
 #include <csignal>
 
+#include "common/base/descriptor.hpp"
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
@@ -38,22 +39,16 @@ std::optional<ProcessIdentity> read_init(const NodeFolder& folder) {
 Result<void> SystemProcesses::terminate(const ProcessIdentity& process) {
     // The descriptor pins the process; only then is its identity worth comparing.
     const auto fd = static_cast<int>(::syscall(SYS_pidfd_open, process.pid, 0));
+    const Descriptor closer(fd);
     // Linux has these descriptors since 5.3. Before that, the identity check has to suffice.
     if ((fd < 0 && errno != ENOSYS) || identify_process(process.pid) != process) {
-        if (fd >= 0) {
-            ::close(fd);
-        }
         return fail(ErrorKind::not_found, "process " + std::to_string(process.pid) + " has exited");
     }
     const auto sent = fd < 0 ? ::kill(process.pid, SIGTERM)
                              : ::syscall(SYS_pidfd_send_signal, fd, SIGTERM, nullptr, 0);
-    const int error = errno;
-    if (fd >= 0) {
-        ::close(fd);
-    }
     if (sent != 0) {
         return std::unexpected(
-            system_error("cannot signal process " + std::to_string(process.pid), error));
+            system_error("cannot signal process " + std::to_string(process.pid), errno));
     }
     return {};
 }

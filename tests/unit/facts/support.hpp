@@ -19,7 +19,7 @@
 #include <string>
 #include <vector>
 
-#include "agent/facts/descriptor.hpp"
+#include "common/base/descriptor.hpp"
 #include "common/base/files.hpp"
 #include "tests/unit/config/support.hpp"
 
@@ -83,8 +83,8 @@ class Child {
                const std::function<void()>& go_on) {
         std::array<int, 2> pipe{};
         ASSERT_EQ(::pipe2(pipe.data(), O_CLOEXEC), 0);
-        agent::Descriptor ready(pipe[0]);
-        agent::Descriptor said(pipe[1]);
+        Descriptor ready(pipe[0]);
+        Descriptor said(pipe[1]);
         pid_ = ::fork();
         if (pid_ == 0) {
             ::prctl(PR_SET_PDEATHSIG, SIGKILL);
@@ -95,7 +95,7 @@ class Child {
             }
             ::_exit(1);
         }
-        said = agent::Descriptor(-1);
+        said = Descriptor(-1);
         std::array<char, 2> bytes{};
         ASSERT_EQ(::read(ready.get(), bytes.data(), 1), 1) << "the child could not prepare";
         ASSERT_EQ(::read(ready.get(), bytes.data(), 1), 0);
