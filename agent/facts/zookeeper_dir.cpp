@@ -3,10 +3,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 
 #include "agent/facts/disk_space.hpp"
 #include "common/base/files.hpp"
+#include "common/base/parse_number.hpp"
 #include "common/base/text.hpp"
 
 namespace ballast::agent {
@@ -33,13 +33,8 @@ bool has_data(const fs::path& version_2, std::error_code& error) {
 // "log.100000001": its transactions' first id. Server code takes more dots for the same.
 std::optional<std::uint64_t> first_transaction(std::string_view name, std::string_view kind) {
     const auto parts = split(name, '.');
-    std::uint64_t id = 0;
-    if (parts.size() < 2 || parts[0] != kind) {
-        return std::nullopt;
-    }
-    const auto* end = parts[1].data() + parts[1].size();
-    const auto read = std::from_chars(parts[1].data(), end, id, 16);
-    return read.ec == std::errc{} && read.ptr == end ? std::optional(id) : std::nullopt;
+    return parts.size() >= 2 && parts[0] == kind ? parse_number<std::uint64_t>(parts[1], 16)
+                                                 : std::nullopt;
 }
 
 void look_at_files(const fs::path& version_2, ZooKeeperDataFacts& facts) {

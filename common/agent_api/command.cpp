@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <array>
 
+#include "common/base/alphanumeric.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/limits.hpp"
@@ -19,10 +20,7 @@ constexpr std::array<std::string_view, 9> kVerbs{"start",         "stop",       
                                                  "upgrade_agent", "thread_dump", "claim"};
 
 bool is_id(std::string_view text) {
-    return !text.empty() && text.size() <= 64 && std::ranges::all_of(text, [](char c) {
-        return is_digit(c) || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '-' ||
-               c == '_' || c == '.';
-    });
+    return !text.empty() && text.size() <= 64 && is_alphanumeric_or(text, "._-");
 }
 
 bool is_line(std::string_view text, std::size_t longest) {

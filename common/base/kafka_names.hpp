@@ -1,10 +1,9 @@
 // Kafka's rules for the names of topics and classes.
 #pragma once
 
-#include <algorithm>
 #include <string_view>
 
-#include "common/base/text.hpp"
+#include "common/base/alphanumeric.hpp"
 
 namespace ballast {
 
@@ -12,10 +11,7 @@ namespace ballast {
 inline bool is_topic_name(std::string_view text) {
     constexpr std::size_t kMaxTopicName = 249;
     return !text.empty() && text.size() <= kMaxTopicName && text != "." && text != ".." &&
-           std::ranges::all_of(text, [](char c) {
-               return is_digit(c) || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '.' ||
-                      c == '_' || c == '-';
-           });
+           is_alphanumeric_or(text, "._-");
 }
 
 // Returns false for a class that comes from a plugin.

@@ -2,16 +2,14 @@
 
 #include <fmt/format.h>
 
-#include <charconv>
 #include <vector>
 
+#include "common/base/parse_number.hpp"
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
 
 namespace ballast {
-namespace {
 
-// Java's String.trim() also removes control characters.
 std::string_view java_trim(std::string_view text) {
     const auto is_blank = [](char c) { return static_cast<unsigned char>(c) <= ' '; };
     while (!text.empty() && is_blank(text.front())) {
@@ -22,8 +20,6 @@ std::string_view java_trim(std::string_view text) {
     }
     return text;
 }
-
-}  // namespace
 
 std::string canonical_setting(std::string_view value) {
     value = java_trim(value);
@@ -36,11 +32,8 @@ std::string canonical_setting(std::string_view value) {
         return std::to_string(*whole);
     }
     // Only ratios are fractions. Kafka reads no duration or size from "1e3" or "-1.0".
-    double ratio = 0;
-    const auto* const end = digits.data() + digits.size();
-    if (const auto read = std::from_chars(digits.data(), end, ratio);
-        read.ec == std::errc{} && read.ptr == end && ratio >= 0 && ratio <= 1) {
-        return fmt::format("{}", ratio);
+    if (const auto ratio = parse_number<double>(digits); ratio && *ratio >= 0 && *ratio <= 1) {
+        return fmt::format("{}", *ratio);
     }
     std::vector<std::string> items;
     for (const auto item : split(value, ',')) {

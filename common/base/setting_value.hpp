@@ -6,6 +6,9 @@
 
 namespace ballast {
 
+// Java's String.trim() also removes control characters.
+std::string_view java_trim(std::string_view text);
+
 // Returns one spelling for all the texts that Kafka reads as the same value of a topic setting.
 std::string canonical_setting(std::string_view value);
 

@@ -1,18 +1,14 @@
 // Quotes an argument of a command that a message suggests.
 #pragma once
 
-#include <algorithm>
 #include <string>
 
-#include "common/base/text.hpp"
+#include "common/base/alphanumeric.hpp"
 
 namespace ballast {
 
 inline std::string shell_word(const std::string& word) {
-    const bool plain = !word.empty() && std::ranges::all_of(word, [](char c) {
-        return is_digit(c) || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
-               std::string_view("-_=./:,+@%").contains(c);
-    });
+    const bool plain = !word.empty() && is_alphanumeric_or(word, "-_=./:,+@%");
     if (plain) {
         return word;
     }

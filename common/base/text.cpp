@@ -1,7 +1,8 @@
 #include "common/base/text.hpp"
 
 #include <algorithm>
-#include <charconv>
+
+#include "common/base/parse_number.hpp"
 
 namespace ballast {
 namespace {
@@ -78,13 +79,7 @@ std::string to_upper(std::string_view text) {
 }
 
 std::optional<std::int64_t> parse_integer(std::string_view text) {
-    std::int64_t value = 0;
-    const auto* end = text.data() + text.size();
-    const auto [stop, error] = std::from_chars(text.data(), end, value);
-    if (text.empty() || error != std::errc{} || stop != end) {
-        return std::nullopt;
-    }
-    return value;
+    return parse_number<std::int64_t>(text);
 }
 
 std::optional<std::string> nearest(std::string_view word, std::span<const std::string> candidates) {

@@ -12,15 +12,16 @@ std::string_view version() {
     return BALLAST_VERSION;
 }
 
+std::vector<std::int64_t> version_numbers(std::string_view version) {
+    std::vector<std::int64_t> numbers;
+    for (const auto part : split(version, '.')) {
+        numbers.push_back(parse_integer(part).value_or(0));
+    }
+    return numbers;
+}
+
 bool is_newer_version(std::string_view one, std::string_view other) {
-    const auto numbers = [](std::string_view text) {
-        std::vector<std::int64_t> parts;
-        for (const auto part : split(text, '.')) {
-            parts.push_back(parse_integer(part).value_or(0));
-        }
-        return parts;
-    };
-    return numbers(one) > numbers(other);
+    return version_numbers(one) > version_numbers(other);
 }
 
 // Only the four programs link the real definition, so that a new commit does not relink the tests.

@@ -5,6 +5,7 @@
 
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
+#include "common/base/version.hpp"
 #include "common/document/checks.hpp"
 #include "common/document/document.hpp"
 #include "common/document/listeners.hpp"
@@ -104,15 +105,6 @@ void compare_maps(std::vector<Change>& out, const std::string& path,
         const auto is = to.contains(key) ? shown_value(key, to.at(key)) : value(to, key);
         out.push_back({fmt::format("{}.{}", path, key), was, is});
     }
-}
-
-// 3.9.2 -> {3, 9, 2}; the versions have been checked.
-std::vector<std::int64_t> numbers_of(const std::string& version) {
-    std::vector<std::int64_t> out;
-    for (const auto part : split(version, '.')) {
-        out.push_back(parse_integer(part).value_or(0));
-    }
-    return out;
 }
 
 }  // namespace
@@ -224,7 +216,7 @@ std::vector<Problem> forbidden_changes(const Document& from, const Document& to,
         }
     }
     if (from.kafka.version == to.kafka.version &&
-        numbers_of(protocol_version(to)) < numbers_of(protocol_version(from))) {
+        version_numbers(protocol_version(to)) < version_numbers(protocol_version(from))) {
         refuse(fmt::format("kafka.config.{}", kProtocolKey),
                fmt::format("{} -> {}: the protocol cannot be downgraded, because the older one "
                            "cannot read what the brokers have written",
@@ -233,9 +225,9 @@ std::vector<Problem> forbidden_changes(const Document& from, const Document& to,
     }
     // Until then a newer version writes nothing that an older one would not read.
     const auto speaks =
-        std::max(numbers_of(protocol_version(from)), numbers_of(protocol_version(to)));
-    if (is_finalized && numbers_of(to.kafka.version) < numbers_of(from.kafka.version) &&
-        speaks > numbers_of(minor_version(to.kafka.version))) {
+        std::max(version_numbers(protocol_version(from)), version_numbers(protocol_version(to)));
+    if (is_finalized && version_numbers(to.kafka.version) < version_numbers(from.kafka.version) &&
+        speaks > version_numbers(minor_version(to.kafka.version))) {
         refuse("kafka.version",
                fmt::format("cannot downgrade from {} to {}: the brokers already use the protocol "
                            "or metadata version of {}, which cannot be rolled back",

@@ -3,8 +3,10 @@
 
 #include <algorithm>
 #include <array>
+#include <boost/algorithm/string/replace.hpp>
 #include <span>
 
+#include "common/base/alphanumeric.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/ports.hpp"
 #include "common/document/brokers_listeners.hpp"
@@ -43,10 +45,7 @@ void check_authorization(const Document& document, Findings& out) {
 
 // It stands in JAAS and in krb5.conf.
 bool is_plain(std::string_view text) {
-    return !text.empty() && std::ranges::all_of(text, [](char c) {
-        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || is_digit(c) ||
-               std::string_view("._-").contains(c);
-    });
+    return !text.empty() && is_alphanumeric_or(text, "._-");
 }
 
 void check_kerberos(const Security& security, Findings& out) {
@@ -182,11 +181,7 @@ std::array<std::pair<std::string_view, std::string>, 14> settings_of(const Secur
 }
 
 std::string path_for(std::string path, std::string_view node) {
-    constexpr std::string_view kNode = "{node}";
-    for (auto at = path.find(kNode); at != std::string::npos;
-         at = path.find(kNode, at + node.size())) {
-        path.replace(at, kNode.size(), node);
-    }
+    boost::replace_all(path, "{node}", node);
     return path;
 }
 

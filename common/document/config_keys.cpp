@@ -4,10 +4,10 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <cstdint>
 #include <limits>
 
+#include "common/base/parse_number.hpp"
 #include "common/base/text.hpp"
 
 namespace ballast::document {
@@ -106,23 +106,15 @@ Bounds bounds_of_type(std::string_view type) {
                              : of(std::int64_t{});
 }
 
-template <class T>
-std::optional<T> read_number(std::string_view text) {
-    T value{};
-    const auto [stop, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-    return error == std::errc{} && stop == text.data() + text.size() ? std::optional(value)
-                                                                     : std::nullopt;
-}
-
 // "0..0.5", "1..", "-1": whether a value lies in it.
 template <class T>
 bool lies_in(T value, std::string_view range) {
     const auto dots = range.find("..");
-    const auto least = read_number<T>(range.substr(0, dots));
+    const auto least = parse_number<T>(range.substr(0, dots));
     if (dots == std::string_view::npos) {
         return value == least;
     }
-    const auto most = read_number<T>(range.substr(dots + 2));
+    const auto most = parse_number<T>(range.substr(dots + 2));
     return (!least || value >= *least) && (!most || value <= *most);
 }
 
@@ -164,7 +156,7 @@ std::optional<ValueProblem> whole_number_problem(const ConfigKey& key, std::stri
 }
 
 std::optional<ValueProblem> fraction_problem(const ConfigKey& key, std::string_view value) {
-    const auto number = read_number<double>(value);
+    const auto number = parse_number<double>(value);
     if (number && is_allowed(*number, key.allowed)) {
         return std::nullopt;
     }

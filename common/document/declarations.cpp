@@ -3,9 +3,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 
+#include "common/base/alphanumeric.hpp"
+#include "common/base/parse_number.hpp"
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
 #include "common/yaml/yaml.hpp"
@@ -181,10 +182,7 @@ std::vector<DeclarationChange> declaration_changes(const Declarations& from,
 bool is_plain_user_name(std::string_view name) {
     constexpr std::size_t kLongest = 64;
     return !name.empty() && name.size() <= kLongest && !name.starts_with('.') &&
-           std::ranges::all_of(name, [](char c) {
-               return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || is_digit(c) || c == '-' ||
-                      c == '_' || c == '.';
-           });
+           is_alphanumeric_or(name, "._-");
 }
 
 double quota_amount(std::string_view text) {
@@ -193,10 +191,8 @@ double quota_amount(std::string_view text) {
             text.remove_suffix(unit.size());
         }
     }
-    double number = 0;
-    const auto read = std::from_chars(text.data(), text.data() + text.size(), number);
-    if (read.ec == std::errc{} && read.ptr == text.data() + text.size()) {
-        return std::isfinite(number) ? number : -1;
+    if (const auto number = parse_number<double>(text)) {
+        return std::isfinite(*number) ? *number : -1;
     }
     return static_cast<double>(parse_size(text).value_or(-1));
 }

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <boost/algorithm/string/replace.hpp>
 
 #include "common/base/text.hpp"
 #include "common/cluster/ports.hpp"
@@ -15,15 +16,6 @@ namespace {
 
 constexpr std::string_view kInternal = "internal";
 constexpr std::string_view kListenerKeys = "kafka.listeners.";
-
-std::string with_value(std::string text, std::string_view placeholder, int value) {
-    const auto digits = std::to_string(value);
-    for (auto at = text.find(placeholder); at != std::string::npos;
-         at = text.find(placeholder, at + digits.size())) {
-        text.replace(at, placeholder.size(), digits);
-    }
-    return text;
-}
 
 // "9094", or a sum: "32090+11". Empty where it is no port.
 std::optional<std::uint16_t> parse_port(std::string_view text) {
@@ -66,7 +58,8 @@ Result<Endpoint> advertised_endpoint(const Listener& listener, const std::string
     }
     const auto own = listener.brokers.find(id);
     const auto& pattern = own == listener.brokers.end() ? listener.advertised : own->second;
-    const auto text = with_value(with_value(pattern, "{id}", id), "{port}", listener.port);
+    auto text = boost::replace_all_copy(std::string(pattern), "{id}", std::to_string(id));
+    boost::replace_all(text, "{port}", std::to_string(listener.port));
     const auto colon = text.rfind(':');
     if (colon == std::string::npos || colon == 0) {
         return fail(ErrorKind::invalid,

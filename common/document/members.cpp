@@ -3,9 +3,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
+#include "common/base/parse_number.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/document/broker_ids.hpp"
 #include "common/document/checks.hpp"
@@ -25,11 +25,10 @@ std::vector<int> removed_broker_ids(const Kafka& kafka) {
     constexpr std::string_view kPrefix = "kafka-";
     std::vector<int> ids;
     for (const auto& name : kafka.removed) {
-        const char* const end = name.data() + name.size();
-        int id = 0;
-        if (name.starts_with(kPrefix) && std::from_chars(name.data() + kPrefix.size(), end, id) ==
-                                             std::from_chars_result{.ptr = end, .ec = {}}) {
-            ids.push_back(id);
+        const auto id = name.starts_with(kPrefix) ? parse_number<int>(name.substr(kPrefix.size()))
+                                                  : std::nullopt;
+        if (id) {
+            ids.push_back(*id);
         }
     }
     std::ranges::sort(ids);

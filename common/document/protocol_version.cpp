@@ -1,6 +1,7 @@
 #include "common/document/protocol_version.hpp"
 
 #include "common/base/text.hpp"
+#include "common/base/version.hpp"
 
 namespace ballast::document {
 
@@ -11,15 +12,7 @@ std::string minor_version(std::string_view version) {
 }
 
 bool is_older_minor(std::string_view version, std::string_view than) {
-    const auto numbers = [](std::string_view text) {
-        const auto minor = minor_version(text);
-        std::vector<std::int64_t> all;
-        for (const auto part : split(minor, '.')) {
-            all.push_back(parse_integer(part).value_or(0));
-        }
-        return all;
-    };
-    return numbers(version) < numbers(than);
+    return is_newer_version(minor_version(than), minor_version(version));
 }
 
 std::string protocol_version(const Document& document) {

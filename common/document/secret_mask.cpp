@@ -3,10 +3,12 @@
 #include <json/value.h>
 
 #include <algorithm>
+#include <boost/algorithm/string/replace.hpp>
 #include <boost/regex.hpp>
 #include <stdexcept>
 #include <utility>
 
+#include "common/base/alphanumeric.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "common/document/secrets.hpp"
@@ -78,10 +80,7 @@ bool continues(std::string_view line) {
 // A line inside a PEM block, perhaps with the marks of the text around it.
 bool is_pem_body(std::string_view line) {
     return line.contains("Proc-Type:") || line.contains("DEK-Info:") ||
-           std::ranges::all_of(line, [](char c) {
-               return is_digit(c) || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
-                      std::string_view("+/= \t\\|\"'>").contains(c);
-           });
+           is_alphanumeric_or(line, "+/= \t\\|\"'>");
 }
 
 // What follows the first secret key is cut off; true where there was one.
@@ -192,10 +191,7 @@ class LineMask {
         if (shown.ends_with(document::kSecretShown)) {
             note_masked_value(original);
         }
-        for (auto at = shown.find(document::kSecretShown); at != std::string::npos;
-             at = shown.find(document::kSecretShown, at)) {
-            shown.replace(at, document::kSecretShown.size(), SecretMask::kMasked);
-        }
+        boost::replace_all(shown, document::kSecretShown, SecretMask::kMasked);
         line = std::move(shown);
     }
 
@@ -240,10 +236,7 @@ SecretMask::SecretMask(std::vector<std::string> known) : known_(std::move(known)
 
 std::string SecretMask::without_known(std::string text) const {
     for (const std::string& secret : known_) {
-        for (std::size_t at = text.find(secret); at != std::string::npos;
-             at = text.find(secret, at + kMasked.size())) {
-            text.replace(at, secret.size(), kMasked);
-        }
+        boost::replace_all(text, secret, kMasked);
     }
     return text;
 }

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "common/base/alphanumeric.hpp"
 #include "common/base/text.hpp"
 #include "common/document/checks.hpp"
 #include "common/net/address.hpp"
@@ -18,10 +19,7 @@ constexpr std::string_view kVault = "vault:";
 bool is_vault_path(std::string_view path) {
     const auto parts = split(path, '/');
     return std::ranges::all_of(parts, [](std::string_view part) {
-        return !part.empty() && !part.ends_with('.') && std::ranges::all_of(part, [](char c) {
-            return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || is_digit(c) ||
-                   std::string_view("._-").contains(c);
-        });
+        return !part.empty() && !part.ends_with('.') && is_alphanumeric_or(part, "._-");
     });
 }
 

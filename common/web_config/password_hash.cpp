@@ -3,9 +3,9 @@
 #include <crypt.h>
 #include <openssl/crypto.h>
 
-#include <algorithm>
 #include <memory>
 
+#include "common/base/alphanumeric.hpp"
 #include "common/base/text.hpp"
 
 namespace ballast::web {
@@ -22,10 +22,7 @@ std::optional<std::string> to_crypt(std::string_view hash) {
         return std::nullopt;
     }
     const int cost = (rest[0] - '0') * 10 + (rest[1] - '0');
-    const bool clean = std::ranges::all_of(rest.substr(3), [](char c) {
-        return is_digit(c) || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '.' ||
-               c == '/';
-    });
+    const bool clean = is_alphanumeric_or(rest.substr(3), "./");
     if (!clean || cost < 4 || cost > kMostCost) {
         return std::nullopt;
     }

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <utility>
 
+#include "common/base/parse_number.hpp"
 #include "common/base/text.hpp"
 
 namespace ballast::web {
@@ -33,17 +33,15 @@ std::optional<std::chrono::nanoseconds> parse_go_duration(std::string_view text)
     }
     double total = 0;
     do {
-        double number = 0;
         const auto digits = text.substr(0, text.find_first_not_of("0123456789."));
-        const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(),
-                                                  number, std::chars_format::fixed);
+        const auto number = parse_number<double>(digits, std::chars_format::fixed);
         text.remove_prefix(digits.size());
         const auto unit = std::ranges::find_if(
             kUnits, [&](const auto& one) { return text.starts_with(one.first); });
-        if (error != std::errc() || end != digits.data() + digits.size() || unit == kUnits.end()) {
+        if (!number || unit == kUnits.end()) {
             return std::nullopt;
         }
-        total += number * unit->second;
+        total += *number * unit->second;
         text.remove_prefix(unit->first.size());
     } while (!text.empty() && total < kMost);
     if (total >= kMost) {

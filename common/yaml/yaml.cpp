@@ -12,6 +12,8 @@
 #include <sstream>
 #include <utility>
 
+#include "common/base/alphanumeric.hpp"
+#include "common/base/bytes.hpp"
 #include "common/base/marked_text.hpp"
 #include "common/base/text.hpp"
 #include "common/base/utf8.hpp"
@@ -354,24 +356,17 @@ std::expected<Node, Failure> parse(std::string_view file, const Options& options
 }
 
 std::string quote(std::string_view text) {
-    const auto plain = [](char c) {
-        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || is_digit(c) || c == '.' ||
-               c == '/' || c == '_' || c == '-' || c == '+';
-    };
-    if (std::ranges::all_of(text, plain) && !is_null(text) && text.front() != '-') {
+    if (is_alphanumeric_or(text, "./_-+") && !is_null(text) && text.front() != '-') {
         return std::string(text);
     }
     std::string out = "\"";
     for (const char c : text) {
-        constexpr std::string_view kHex = "0123456789abcdef";
         const auto byte = static_cast<unsigned char>(c);
         if (c == '"' || c == '\\') {
             out += '\\';
             out += c;
         } else if (byte < 0x20 || byte == 0x7F) {
-            out += "\\x";
-            out += kHex[byte >> 4U];
-            out += kHex[byte & 0xFU];
+            out += "\\x" + to_hex({&c, 1});
         } else {
             out += c;
         }

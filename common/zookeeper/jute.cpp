@@ -14,10 +14,8 @@ void JuteWriter::int32(std::int32_t value) {
 }
 
 void JuteWriter::int64(std::int64_t value) {
-    for (int shift = 56; shift >= 0; shift -= 8) {
-        bytes_ +=
-            static_cast<char>(static_cast<std::uint64_t>(value) >> static_cast<unsigned>(shift));
-    }
+    int32(static_cast<std::int32_t>(value >> 32));
+    int32(static_cast<std::int32_t>(value));
 }
 
 void JuteWriter::boolean(bool value) {

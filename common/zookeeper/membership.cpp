@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 
+#include "common/base/parse_number.hpp"
 #include "common/base/text.hpp"
 
 namespace ballast::zookeeper {
@@ -13,16 +13,12 @@ namespace {
 constexpr std::string_view kServer = "server.";
 constexpr std::string_view kVersion = "version=";
 
-template <class Number>
-bool read_number(std::string_view text, Number& number, int base) {
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number, base);
-    return error == std::errc() && end == text.data() + text.size();
-}
-
 Result<Member> parse_member(std::string_view line) {
     const auto id = line.substr(kServer.size(), line.find('=') - kServer.size());
-    Member member{.id = 0, .line = std::string(line), .votes = !line.contains(":observer")};
-    if (!line.contains('=') || !read_number(id, member.id, 10) || member.id < 0) {
+    Member member{.id = parse_number<int>(id).value_or(-1),
+                  .line = std::string(line),
+                  .votes = !line.contains(":observer")};
+    if (!line.contains('=') || member.id < 0) {
         return fail(ErrorKind::invalid, "invalid ensemble member: " + member.line, "BAD_FRAME");
     }
     return member;
@@ -66,12 +62,11 @@ Result<bool> needs_change(const Membership& present, const MemberStep& step, std
 }
 
 Result<std::int64_t> parse_version(std::string_view text) {
-    std::int64_t version = 0;
-    return read_number(text, version, 16)
-               ? Result<std::int64_t>(version)
-               : fail(ErrorKind::invalid,
-                      fmt::format("'{}' is not a valid ensemble configuration version", text),
-                      "BAD_FRAME");
+    const auto version = parse_number<std::int64_t>(text, 16);
+    return version ? Result<std::int64_t>(*version)
+                   : fail(ErrorKind::invalid,
+                          fmt::format("'{}' is not a valid ensemble configuration version", text),
+                          "BAD_FRAME");
 }
 
 Result<Membership> parse_membership(std::string_view config) {

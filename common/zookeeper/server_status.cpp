@@ -3,10 +3,10 @@
 #include <fmt/format.h>
 
 #include <array>
-#include <charconv>
 #include <cmath>
 #include <utility>
 
+#include "common/base/parse_number.hpp"
 #include "common/base/text.hpp"
 
 namespace ballast::zookeeper {
@@ -26,10 +26,8 @@ constexpr std::array<std::pair<std::string_view, Mode>, 5> kModes{{
 }};
 
 double parse_decimal(std::string_view text) {
-    double value = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-    return error == std::errc() && end == text.data() + text.size() && std::isfinite(value) ? value
-                                                                                            : 0;
+    const double value = parse_number<double>(text).value_or(0);
+    return std::isfinite(value) ? value : 0;
 }
 
 std::int64_t integer_or_zero(std::string_view text) {
@@ -37,12 +35,7 @@ std::int64_t integer_or_zero(std::string_view text) {
 }
 
 std::uint64_t parse_hex(std::string_view text) {
-    std::uint64_t value = 0;
-    if (text.starts_with("0x")) {
-        text.remove_prefix(2);
-    }
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value, 16);
-    return error == std::errc() && end == text.data() + text.size() ? value : 0;
+    return parse_number<std::uint64_t>(text.substr(text.starts_with("0x") ? 2 : 0), 16).value_or(0);
 }
 
 void read_latencies(std::string_view text, ServerStatus& status) {

@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <limits>
 
+#include "common/base/setting_value.hpp"
 #include "common/base/text.hpp"
 
 namespace ballast::agent::metrics {
@@ -150,14 +151,7 @@ void append_java(std::string& out, float value) {
 }
 
 std::optional<double> parse_java_double(std::string_view text) {
-    // String.trim() takes off all that is not above a blank.
-    const auto is_blank = [](char c) { return static_cast<unsigned char>(c) <= ' '; };
-    while (!text.empty() && is_blank(text.front())) {
-        text.remove_prefix(1);
-    }
-    while (!text.empty() && is_blank(text.back())) {
-        text.remove_suffix(1);
-    }
+    text = java_trim(text);
     const bool negative = text.starts_with('-');
     if (negative || text.starts_with('+')) {
         text.remove_prefix(1);

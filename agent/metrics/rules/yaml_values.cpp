@@ -4,11 +4,11 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <cstdint>
 #include <utility>
 
 #include "agent/metrics/exposition/java_number.hpp"
+#include "common/base/parse_number.hpp"
 #include "common/base/text.hpp"
 
 namespace ballast::agent::metrics {
@@ -34,13 +34,8 @@ std::optional<std::string> other_base(std::string_view digits) {
     } else if (digits.size() < 2 || digits.front() != '0') {
         return std::nullopt;
     }
-    std::int64_t value = 0;
-    const auto [end, error] =
-        std::from_chars(digits.data(), digits.data() + digits.size(), value, base);
-    if (error != std::errc() || end != digits.data() + digits.size()) {
-        return std::nullopt;
-    }
-    return std::to_string(value);
+    const auto value = parse_number<std::int64_t>(digits, base);
+    return value ? std::optional(std::to_string(*value)) : std::nullopt;
 }
 
 }  // namespace

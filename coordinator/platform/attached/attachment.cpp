@@ -2,6 +2,9 @@
 
 #include <fmt/format.h>
 #include <json/value.h>
+
+#include <boost/algorithm/string/replace.hpp>
+
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
@@ -109,15 +112,9 @@ Result<std::vector<std::string>> restart_arguments(std::vector<std::string> comm
                     "the host that it advertises is not a valid DNS name or IP address");
     }
     for (auto& word : command) {
-        for (const auto& [mark, value] :
-             {std::pair<std::string_view, std::string>{"{host}", broker.host},
-              {"{port}", std::to_string(broker.port)},
-              {"{id}", std::to_string(broker.id)}}) {
-            for (auto at = word.find(mark); at != std::string::npos;
-                 at = word.find(mark, at + value.size())) {
-                word.replace(at, mark.size(), value);
-            }
-        }
+        boost::replace_all(word, "{host}", broker.host);
+        boost::replace_all(word, "{port}", std::to_string(broker.port));
+        boost::replace_all(word, "{id}", std::to_string(broker.id));
     }
     return command;
 }

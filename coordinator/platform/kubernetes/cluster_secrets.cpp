@@ -7,10 +7,10 @@
 #include <optional>
 #include <vector>
 
+#include "common/base/alphanumeric.hpp"
 #include "common/base/base64.hpp"
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
-#include "common/base/text.hpp"
 #include "common/cluster/replication_password.hpp"
 #include "common/net/run_here.hpp"
 #include "coordinator/pki/certificate_look.hpp"
@@ -52,10 +52,7 @@ std::string path_of_secret_key(std::string_view key) {
         path += key[i] == '_' && !is_doubled ? '/' : key[i];
         i += is_doubled ? 1 : 0;
     }
-    const bool is_plain = std::ranges::all_of(key, [](char c) {
-        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || is_digit(c) || c == '-' ||
-               c == '_' || c == '.';
-    });
+    const bool is_plain = is_alphanumeric_or(key, "._-");
     const auto framed = "/" + path + "/";
     return is_plain && !framed.contains("/.") && !framed.contains("//") ? path : "";
 }
