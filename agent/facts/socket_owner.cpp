@@ -18,38 +18,19 @@ namespace {
 
 constexpr std::size_t kTableLimit = 64U << 20U;
 
-// The tables print an address as 32-bit words in the machine's own order.
-std::string table_form(const in6_addr& address) {
-    std::string out;
-    for (std::size_t word = 0; word < 4; ++word) {
-        std::uint32_t value = 0;
-        std::memcpy(&value, address.s6_addr + 4 * word, sizeof value);
-        out += fmt::format("{:08X}", value);
-    }
-    return out;
-}
-
-in6_addr mapped(const in_addr& address) {
-    in6_addr out{};
-    out.s6_addr[10] = 0xff;
-    out.s6_addr[11] = 0xff;
-    std::memcpy(out.s6_addr + 12, &address, sizeof address);
-    return out;
-}
-
 std::vector<std::string> conflicting_forms(const SocketAddress& address) {
-    std::vector<std::string> out{table_form(in6addr_any)};
+    std::vector<std::string> out{table_form(&in6addr_any, sizeof in6addr_any)};
     if (address.storage.ss_family == AF_INET) {
         sockaddr_in own{};
         std::memcpy(&own, &address.storage, sizeof own);
         out.push_back(fmt::format("{:08X}", own.sin_addr.s_addr));
         out.push_back(fmt::format("{:08X}", INADDR_ANY));
-        out.push_back(table_form(mapped(own.sin_addr)));
-        out.push_back(table_form(mapped({INADDR_ANY})));
+        out.push_back(mapped_form(own.sin_addr));
+        out.push_back(mapped_form({INADDR_ANY}));
     } else {
         sockaddr_in6 own{};
         std::memcpy(&own, &address.storage, sizeof own);
-        out.push_back(table_form(own.sin6_addr));
+        out.push_back(table_form(&own.sin6_addr, sizeof own.sin6_addr));
     }
     return out;
 }

@@ -1,6 +1,7 @@
 #include "agent/recovery/broker_end.hpp"
 
 #include <algorithm>
+#include <string>
 
 #include "agent/recovery/log_text.hpp"
 #include "common/cluster/roles.hpp"
@@ -18,6 +19,19 @@ const LogEntry* startup_failure(const ExitFacts& facts) {
 const LogEntry* startup_failure_saying(const ExitFacts& facts, std::string_view text) {
     const auto* entry = startup_failure(facts);
     return entry != nullptr && says(*entry, text) ? entry : nullptr;
+}
+
+std::optional<ExitVerdict> restart_if_refused(const ExitFacts& facts, std::string_view code,
+                                              std::initializer_list<std::string_view> refusals) {
+    for (const auto refusal : refusals) {
+        if (const auto* entry = startup_failure_saying(facts, refusal)) {
+            return ExitVerdict{.after = AfterExit::restart,
+                               .finding = {.code = std::string(code),
+                                           .reason = sentence_with(*entry, refusal),
+                                           .next_step = {}}};
+        }
+    }
+    return std::nullopt;
 }
 
 const LogEntry* reason_of_end(const ExitFacts& facts, std::string_view text) {

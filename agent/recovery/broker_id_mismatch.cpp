@@ -8,11 +8,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 
 #include "agent/recovery/all_conditions.hpp"
 #include "agent/recovery/broker_end.hpp"
-#include "agent/recovery/log_text.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/document/broker_ids.hpp"
 
@@ -54,17 +52,8 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
 
 std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
     // MetaPropertiesEnsemble.verify since Kafka 3.7; KafkaServer before.
-    constexpr std::array<std::string_view, 2> kRefusals{"doesn't match previous node id",
-                                                        "doesn't match stored broker.id"};
-    for (const auto refusal : kRefusals) {
-        if (const auto* entry = startup_failure_saying(facts, refusal)) {
-            return ExitVerdict{.after = AfterExit::restart,
-                               .finding = {.code = std::string(kCode),
-                                           .reason = sentence_with(*entry, refusal),
-                                           .next_step = {}}};
-        }
-    }
-    return std::nullopt;
+    return restart_if_refused(facts, kCode,
+                              {"doesn't match previous node id", "doesn't match stored broker.id"});
 }
 
 }  // namespace

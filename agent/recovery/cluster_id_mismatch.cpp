@@ -8,11 +8,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 
 #include "agent/recovery/all_conditions.hpp"
 #include "agent/recovery/broker_end.hpp"
-#include "agent/recovery/log_text.hpp"
 #include "common/cluster/roles.hpp"
 
 namespace ballast::agent {
@@ -93,18 +91,9 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
 
 std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
     // MetaPropertiesEnsemble.verify since Kafka 3.7; KafkaServer before.
-    constexpr std::array<std::string_view, 2> kRefusals{"Invalid cluster.id in: ",
-                                                        "doesn't match stored clusterId"};
-    for (const auto refusal : kRefusals) {
-        if (const auto* entry = startup_failure_saying(facts, refusal)) {
-            // The look before the next start holds it, and sees when it is put right.
-            return ExitVerdict{.after = AfterExit::restart,
-                               .finding = {.code = std::string(kCode),
-                                           .reason = sentence_with(*entry, refusal),
-                                           .next_step = {}}};
-        }
-    }
-    return std::nullopt;
+    // The look before the next start holds it, and sees when it is put right.
+    return restart_if_refused(facts, kCode,
+                              {"Invalid cluster.id in: ", "doesn't match stored clusterId"});
 }
 
 }  // namespace

@@ -11,7 +11,6 @@
 
 #include "agent/recovery/all_conditions.hpp"
 #include "agent/recovery/broker_end.hpp"
-#include "agent/recovery/log_text.hpp"
 #include "common/cluster/roles.hpp"
 
 namespace ballast::agent {
@@ -87,16 +86,8 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
 
 std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
     // kafka.log.LogManager.lockLogDirs.
-    constexpr std::string_view kRefused = "Failed to acquire lock on file .lock in ";
-    const auto* entry = startup_failure_saying(facts, kRefused);
-    if (entry == nullptr) {
-        return std::nullopt;
-    }
     // The look before the next start finds out who it is.
-    return ExitVerdict{.after = AfterExit::restart,
-                       .finding = {.code = std::string(kCode),
-                                   .reason = sentence_with(*entry, kRefused),
-                                   .next_step = {}}};
+    return restart_if_refused(facts, kCode, {"Failed to acquire lock on file .lock in "});
 }
 
 }  // namespace

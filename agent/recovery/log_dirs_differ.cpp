@@ -8,7 +8,6 @@
 
 #include "agent/recovery/all_conditions.hpp"
 #include "agent/recovery/broker_end.hpp"
-#include "agent/recovery/log_text.hpp"
 
 namespace ballast::agent {
 namespace log_dirs_differ {
@@ -58,15 +57,7 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
 }
 
 std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
-    constexpr std::string_view kDiffers = "BrokerMetadata is not consistent across log.dirs";
-    const auto* entry = startup_failure_saying(facts, kDiffers);
-    if (entry == nullptr) {
-        return std::nullopt;
-    }
-    return ExitVerdict{.after = AfterExit::restart,
-                       .finding = {.code = std::string(kCode),
-                                   .reason = sentence_with(*entry, kDiffers),
-                                   .next_step = {}}};
+    return restart_if_refused(facts, kCode, {"BrokerMetadata is not consistent across log.dirs"});
 }
 
 }  // namespace

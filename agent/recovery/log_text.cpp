@@ -73,6 +73,13 @@ std::string sentence_with(const LogEntry& entry, std::string_view text) {
     return std::string(utf8_prefix(sentence, kLongestSentence));
 }
 
+std::optional<std::string> sentence_with_any(const LogEntry* entry,
+                                             std::span<const std::string_view> texts) {
+    const auto said = std::ranges::find_if(
+        texts, [&](auto text) { return entry != nullptr && says(*entry, text); });
+    return said == texts.end() ? std::nullopt : std::optional(sentence_with(*entry, *said));
+}
+
 const LogEntry* last_complaint(const ExitFacts& facts) {
     // What both say last, whatever it was.
     constexpr std::array<std::string_view, 2> kFarewells{"Exiting JVM with code ",

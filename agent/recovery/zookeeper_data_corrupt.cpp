@@ -10,7 +10,6 @@
 // (zookeeper.snapshot.trust.empty).
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <array>
 
 #include "agent/recovery/all_conditions.hpp"
@@ -41,19 +40,14 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
         return std::nullopt;
     }
     const auto* entry = find_entry(facts, "Unable to load database on disk");
-    if (entry == nullptr) {
+    const auto damage = sentence_with_any(entry, kDamage);
+    if (!damage) {
         return std::nullopt;
     }
-    const auto* damage =
-        std::ranges::find_if(kDamage, [&](auto text) { return says(*entry, text); });
-    if (damage == kDamage.end()) {
-        return std::nullopt;
-    }
-    return ExitVerdict{
-        .after = AfterExit::restart,
-        .finding = {.code = std::string(kCode),
-                    .reason = "ZooKeeper cannot read its data: " + sentence_with(*entry, *damage),
-                    .next_step = {}}};
+    return ExitVerdict{.after = AfterExit::restart,
+                       .finding = {.code = std::string(kCode),
+                                   .reason = "ZooKeeper cannot read its data: " + *damage,
+                                   .next_step = {}}};
 }
 
 std::optional<StartVerdict> before_start(const StartFacts& facts) {

@@ -9,7 +9,6 @@
 // Refuses: to edit or delete an epoch file, and to touch a running server.
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <array>
 
 #include "agent/recovery/all_conditions.hpp"
@@ -35,18 +34,13 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
         return std::nullopt;
     }
     const auto* entry = find_entry(facts, "Unable to load database on disk");
-    if (entry == nullptr) {
-        return std::nullopt;
-    }
-    const auto* mismatch =
-        std::ranges::find_if(kMismatch, [&](auto text) { return says(*entry, text); });
-    if (mismatch == kMismatch.end()) {
+    const auto mismatch = sentence_with_any(entry, kMismatch);
+    if (!mismatch) {
         return std::nullopt;
     }
     return ExitVerdict{.after = AfterExit::restart,
                        .finding = {.code = std::string(kCode),
-                                   .reason = "ZooKeeper rejected its epoch files: " +
-                                             sentence_with(*entry, *mismatch),
+                                   .reason = "ZooKeeper rejected its epoch files: " + *mismatch,
                                    .next_step = {}}};
 }
 

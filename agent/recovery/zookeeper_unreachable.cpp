@@ -9,12 +9,10 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <array>
 
 #include "agent/recovery/all_conditions.hpp"
 #include "agent/recovery/broker_end.hpp"
-#include "agent/recovery/log_text.hpp"
 #include "common/base/text.hpp"
 
 namespace ballast::agent {
@@ -55,19 +53,14 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
 
 std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
     const auto* entry = facts.served ? nullptr : startup_failure(facts);
-    if (entry == nullptr) {
-        return std::nullopt;
-    }
-    const auto said =
-        std::ranges::find_if(kOfTheClient, [&](auto text) { return says(*entry, text); });
-    if (said == kOfTheClient.end()) {
+    const auto said = sentence_with_any(entry, kOfTheClient);
+    if (!said) {
         return std::nullopt;
     }
     return ExitVerdict{
         .after = AfterExit::excused,
         .finding = {.code = std::string(kCode),
-                    .reason = "the broker could not establish a ZooKeeper session: " +
-                              sentence_with(*entry, *said),
+                    .reason = "the broker could not establish a ZooKeeper session: " + *said,
                     .next_step = {}}};
 }
 

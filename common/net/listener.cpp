@@ -16,24 +16,6 @@ namespace {
 
 constexpr std::size_t kTableLimit = 64U << 20U;
 
-// The tables print an address as 32-bit words in the machine's own order.
-std::string table_form(const void* address, std::size_t size) {
-    std::string out;
-    for (std::size_t at = 0; at < size; at += sizeof(std::uint32_t)) {
-        std::uint32_t word = 0;
-        std::memcpy(&word, static_cast<const char*>(address) + at, sizeof word);
-        out += fmt::format("{:08X}", word);
-    }
-    return out;
-}
-
-std::string mapped_form(in_addr address) {
-    in6_addr mapped{};
-    mapped.s6_addr[10] = mapped.s6_addr[11] = 0xff;
-    std::memcpy(mapped.s6_addr + 12, &address, sizeof address);
-    return table_form(&mapped, sizeof mapped);
-}
-
 std::optional<Listener> find(std::string_view table, const std::string& wanted) {
     constexpr std::string_view kListen = "0A";
     for (const auto line : split(table, '\n')) {
@@ -53,6 +35,23 @@ std::optional<Listener> find(std::string_view table, const std::string& wanted) 
 }
 
 }  // namespace
+
+std::string table_form(const void* address, std::size_t size) {
+    std::string out;
+    for (std::size_t at = 0; at < size; at += sizeof(std::uint32_t)) {
+        std::uint32_t word = 0;
+        std::memcpy(&word, static_cast<const char*>(address) + at, sizeof word);
+        out += fmt::format("{:08X}", word);
+    }
+    return out;
+}
+
+std::string mapped_form(in_addr address) {
+    in6_addr mapped{};
+    mapped.s6_addr[10] = mapped.s6_addr[11] = 0xff;
+    std::memcpy(mapped.s6_addr + 12, &address, sizeof address);
+    return table_form(&mapped, sizeof mapped);
+}
 
 std::optional<Listener> find_listener(std::string_view tcp, std::string_view tcp6,
                                       const std::string& address, std::uint16_t port) {

@@ -2,8 +2,10 @@
 // other end of a new connection is shown as root's until its program has accepted it.
 #pragma once
 
+#include <netinet/in.h>
 #include <sys/types.h>
 
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -20,6 +22,11 @@ struct Listener {
     // Root could do all that its owner can.
     bool belongs_to(uid_t owner) const { return uid == owner || uid == 0; }
 };
+
+// An address as /proc/net/tcp and tcp6 print it: 32-bit words in the machine's own order.
+std::string table_form(const void* address, std::size_t size);
+// The same for an IPv4 address that is mapped to IPv6.
+std::string mapped_form(in_addr address);
 
 // Who gets a connection to this numeric address and port, by the texts of /proc/net/tcp and
 // /proc/net/tcp6 (proc(5)): a listener on the address itself before one on all, IPv4 before IPv6's

@@ -71,12 +71,6 @@ Certificate new_certificate(EVP_PKEY* key, std::string_view name, std::string_vi
     return certificate;
 }
 
-Result<std::string> text_of(BIO* buffer) {
-    char* data = nullptr;
-    const long size = BIO_get_mem_data(buffer, &data);
-    return std::string(data, static_cast<std::size_t>(size));
-}
-
 Result<Credentials> to_pem(X509* certificate, const EVP_PKEY* key) {
     const Buffer certificate_text(BIO_new(BIO_s_mem()));
     const Buffer key_text(BIO_new(BIO_s_secmem()));
@@ -87,9 +81,9 @@ Result<Credentials> to_pem(X509* certificate, const EVP_PKEY* key) {
         return crypto_failed("cannot write a certificate as PEM");
     }
     Credentials credentials;
-    TRY(credentials.certificate, text_of(certificate_text.get()));
+    credentials.certificate = text_in(certificate_text);
     if (key != nullptr) {
-        TRY(credentials.key, text_of(key_text.get()));
+        credentials.key = text_in(key_text);
     }
     return credentials;
 }

@@ -13,16 +13,6 @@
 namespace ballast::tls {
 namespace {
 
-std::vector<Certificate> parse_chain(std::string_view pem) {
-    const Buffer buffer(BIO_new_mem_buf(pem.data(), static_cast<int>(pem.size())));
-    std::vector<Certificate> found;
-    while (Certificate next{PEM_read_bio_X509(buffer.get(), nullptr, nullptr, nullptr)}) {
-        found.push_back(std::move(next));
-    }
-    ERR_clear_error();  // the end of the text
-    return found;
-}
-
 WallTime to_wall_time(const ASN1_TIME* time) {
     tm parts{};
     ASN1_TIME_to_tm(time, &parts);
@@ -64,6 +54,16 @@ bool has_expired_link(const std::vector<Certificate>& presented,
 }
 
 }  // namespace
+
+std::vector<Certificate> parse_chain(std::string_view pem) {
+    const Buffer buffer(BIO_new_mem_buf(pem.data(), static_cast<int>(pem.size())));
+    std::vector<Certificate> found;
+    while (Certificate next{PEM_read_bio_X509(buffer.get(), nullptr, nullptr, nullptr)}) {
+        found.push_back(std::move(next));
+    }
+    ERR_clear_error();  // the end of the text
+    return found;
+}
 
 Result<ChainExpiry> chain_expiry(std::string_view presented, std::string_view trusted) {
     const auto chain = parse_chain(presented);

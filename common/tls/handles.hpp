@@ -8,6 +8,7 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace ballast::tls {
 
@@ -22,6 +23,7 @@ using Buffer = std::unique_ptr<BIO, Release<&BIO_free_all>>;
 // Of PEM without a pass phrase; empty where the text is none.
 Certificate parse_certificate(std::string_view text);
 Key parse_key(std::string_view text);
+std::vector<Certificate> parse_chain(std::string_view pem);
 
 std::string text_in(const Buffer& buffer);
 // PKCS#8 without a pass phrase.

@@ -20,12 +20,10 @@ using Stream = net::ssl::stream<net::ip::tcp::socket>;
 
 std::string to_pem(X509* certificate) {
     const Buffer buffer(BIO_new(BIO_s_mem()));
-    char* text = nullptr;
     if (certificate == nullptr || PEM_write_bio_X509(buffer.get(), certificate) != 1) {
         return {};
     }
-    const auto size = BIO_get_mem_data(buffer.get(), &text);
-    return {text, static_cast<std::size_t>(size)};
+    return text_in(buffer);
 }
 
 net::awaitable<Result<void>> shake_hands(Stream& stream) {
