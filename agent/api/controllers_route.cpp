@@ -8,8 +8,8 @@
 #include "agent/node/preparation.hpp"
 #include "agent/relay/former_controllers.hpp"
 #include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 #include "common/document/migration.hpp"
-#include "common/http/envelope.hpp"
 #include "common/net/blocking.hpp"
 
 namespace ballast::agent {
@@ -73,56 +73,36 @@ constexpr std::chrono::seconds kEachStep{5};
 
 }  // namespace
 
-net::awaitable<http::Response> delete_controllers(ApiParts& parts, http::Request request) {
+net::awaitable<Result<Json::Value>> delete_controllers(ApiParts& parts, http::Request request) {
     const auto& identity = parts.node.identity();
-    if (const auto fits = check_is_zookeeper(identity); !fits) {
-        co_return http::error_response(fits.error());
-    }
-    auto ids = read_ids(request.body);
-    if (!ids) {
-        co_return http::error_response(ids.error());
-    }
-    const auto deleted = co_await forget_controllers(identity, *std::move(ids), kEachStep);
-    if (!deleted) {
-        co_return http::error_response(deleted.error());
-    }
+    CO_TRY_VOID(check_is_zookeeper(identity));
+    CO_TRY(auto ids, read_ids(request.body));
+    CO_TRY(const auto deleted, co_await forget_controllers(identity, std::move(ids), kEachStep));
     Json::Value answer;
-    answer["deleted"] = Json::Value(Json::arrayValue);
-    for (const auto& znode : *deleted) {
-        answer["deleted"].append(znode);
-    }
-    co_return http::json_response(answer);
+    answer["deleted"] = json_array(deleted);
+    co_return answer;
 }
 
-net::awaitable<http::Response> post_partition_versions(ApiParts& parts, http::Request request) {
+net::awaitable<Result<Json::Value>> post_partition_versions(ApiParts& parts,
+                                                            http::Request request) {
     const auto& identity = parts.node.identity();
-    if (const auto fits = check_is_zookeeper(identity); !fits) {
-        co_return http::error_response(fits.error());
-    }
-    auto partitions = read_partitions(request.body);
-    if (!partitions) {
-        co_return http::error_response(partitions.error());
-    }
-    const auto raised =
-        co_await raise_partition_versions(identity, *std::move(partitions), kEachStep);
-    if (!raised) {
-        co_return http::error_response(raised.error());
-    }
+    CO_TRY_VOID(check_is_zookeeper(identity));
+    CO_TRY(auto partitions, read_partitions(request.body));
+    CO_TRY(const auto raised,
+           co_await raise_partition_versions(identity, std::move(partitions), kEachStep));
     Json::Value answer;
-    answer["raised"] = *raised;
-    co_return http::json_response(answer);
+    answer["raised"] = raised;
+    co_return answer;
 }
 
-net::awaitable<http::Response> post_retirement(ApiParts& parts, http::Request /*request*/) {
+net::awaitable<Result<Json::Value>> post_retirement(ApiParts& parts, http::Request /*request*/) {
     if (const auto report = parts.node.report(); report.pid != 0 || report.run_wanted()) {
-        co_return http::error_response(
-            {ErrorKind::refused, report.name + " is not stopped", "NODE_RUNNING"});
+        co_return fail(ErrorKind::refused, report.name + " is not stopped", "NODE_RUNNING");
     }
-    const auto answer = co_await run_blocking(
-        parts.disk, [folders = parts.folders, identity = parts.node.identity()] {
-            return retire(folders, identity);
-        });
-    co_return answer ? http::json_response(*answer) : http::error_response(answer.error());
+    co_return co_await run_blocking(parts.disk,
+                                    [folders = parts.folders, identity = parts.node.identity()] {
+                                        return retire(folders, identity);
+                                    });
 }
 
 }  // namespace ballast::agent

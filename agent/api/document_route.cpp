@@ -4,7 +4,6 @@
 
 #include "common/base/json.hpp"
 #include "common/cluster/desired_state.hpp"
-#include "common/http/envelope.hpp"
 
 namespace ballast::agent {
 namespace {
@@ -31,25 +30,20 @@ Result<Body> read_body(const std::string& text) {
     return body;
 }
 
-net::awaitable<http::Response> post_next_document(ApiParts& parts, http::Request request) {
-    auto body = read_body(request.body);
-    if (!body) {
-        co_return http::error_response(body.error());
-    }
-    const auto revision = document::revision(body->document);
+net::awaitable<Result<Json::Value>> post_next_document(ApiParts& parts, http::Request request) {
+    CO_TRY(auto body, read_body(request.body));
+    const auto revision = document::revision(body.document);
     // A repeated command must not bring back a configuration with which the node has since failed.
     Result<void> kept;
-    if (const auto* const taken = parts.node.journal().find_command(body->command);
+    if (const auto* const taken = parts.node.journal().find_command(body.command);
         taken == nullptr || taken->state == "failed") {
-        kept = co_await parts.offer_document(body->command, std::move(body->document));
+        kept = co_await parts.offer_document(body.command, std::move(body.document));
     }
-    parts.start_requests.checked_restart = kept ? body->command : "";
-    if (!kept) {
-        co_return http::error_response(kept.error());
-    }
+    parts.start_requests.checked_restart = kept ? body.command : "";
+    CO_TRY_VOID(kept);
     Json::Value out;
     out["revision"] = revision;
-    co_return http::json_response(out);
+    co_return out;
 }
 
 }  // namespace
@@ -58,9 +52,7 @@ http::Route next_document_route(ApiParts& parts) {
     return {.method = "POST",
             .pattern = "/v1/next-document",
             .least = http::Role::operator_,
-            .handler = http::Handler([&parts](http::Request request) {
-                return post_next_document(parts, std::move(request));
-            }),
+            .handler = json_handler(parts, post_next_document),
             .body_limit = kLargestDesiredState};
 }
 

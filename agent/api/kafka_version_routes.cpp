@@ -3,13 +3,10 @@
 #include <fmt/format.h>
 #include <json/value.h>
 
-#include <functional>
-
 #include "agent/archive/class_path.hpp"
 #include "agent/node/accepted_document.hpp"
 #include "agent/node/preparation.hpp"
 #include "common/base/text.hpp"
-#include "common/http/envelope.hpp"
 #include "common/kafka/stored_metadata.hpp"
 #include "common/net/blocking.hpp"
 
@@ -47,35 +44,22 @@ Result<Json::Value> read_features(const NodeFolder& folders, const NodeIdentity&
     return answer;
 }
 
-boost::asio::awaitable<http::Response> respond(ApiParts& parts,
-                                               std::function<Result<Json::Value>()> look) {
-    const auto answer = co_await run_blocking(parts.log_readers, std::move(look));
-    co_return answer ? http::json_response(*answer) : http::error_response(answer.error());
-}
-
 }  // namespace
 
-http::Route kafka_version_route(ApiParts& parts) {
-    return {.method = "GET",
-            .pattern = "/v1/kafka-versions/{version}",
-            .least = http::Role::viewer,
-            .handler = http::Handler([&parts](http::Request request) {
-                return respond(parts, [home = parts.node.identity().kafka_home,
-                                       version = std::move(request.parameters["version"])] {
-                    return find_version(home, version);
-                });
-            })};
+boost::asio::awaitable<Result<Json::Value>> get_kafka_version(ApiParts& parts,
+                                                              http::Request request) {
+    return run_blocking(parts.log_readers, [home = parts.node.identity().kafka_home,
+                                            version = std::move(request.parameters["version"])] {
+        return find_version(home, version);
+    });
 }
 
-http::Route stored_features_route(ApiParts& parts) {
-    return {.method = "GET",
-            .pattern = "/v1/stored-features",
-            .least = http::Role::viewer,
-            .handler = http::Handler([&parts](const http::Request& /*request*/) {
-                return respond(parts, [folders = parts.folders, identity = parts.node.identity()] {
-                    return read_features(folders, identity);
-                });
-            })};
+boost::asio::awaitable<Result<Json::Value>> get_stored_features(ApiParts& parts,
+                                                                http::Request /*request*/) {
+    return run_blocking(parts.log_readers,
+                        [folders = parts.folders, identity = parts.node.identity()] {
+                            return read_features(folders, identity);
+                        });
 }
 
 }  // namespace ballast::agent

@@ -7,7 +7,9 @@
 
 namespace ballast::agent {
 
-http::Route kafka_version_route(ApiParts& parts);
-http::Route stored_features_route(ApiParts& parts);
+boost::asio::awaitable<Result<Json::Value>> get_kafka_version(ApiParts& parts,
+                                                              http::Request request);
+boost::asio::awaitable<Result<Json::Value>> get_stored_features(ApiParts& parts,
+                                                                http::Request request);
 
 }  // namespace ballast::agent

@@ -8,7 +8,6 @@
 #include "agent/relay/membership_change.hpp"
 #include "common/agent_api/ensemble.hpp"
 #include "common/base/json.hpp"
-#include "common/http/envelope.hpp"
 #include "common/net/blocking.hpp"
 
 namespace ballast::agent {
@@ -16,7 +15,6 @@ namespace {
 
 namespace net = boost::asio;
 using http::Request;
-using http::Response;
 
 constexpr std::chrono::seconds kLimit{5};  // of each step
 
@@ -41,11 +39,6 @@ Result<MemberChange> read_change(const std::string& body, const NodeIdentity& id
     return change;
 }
 
-Response to_response(const Result<zookeeper::Membership>& members) {
-    return members ? http::json_response(agent_api::to_json_value(*members))
-                   : http::error_response(members.error());
-}
-
 }  // namespace
 
 Result<void> check_is_zookeeper(const NodeIdentity& identity) {
@@ -55,32 +48,25 @@ Result<void> check_is_zookeeper(const NodeIdentity& identity) {
                       "WRONG_ROLE");
 }
 
-net::awaitable<Response> get_members(ApiParts& parts, Request /*request*/) {
+net::awaitable<Result<Json::Value>> get_members(ApiParts& parts, Request /*request*/) {
     const auto& identity = parts.node.identity();
-    if (const auto fits = check_is_zookeeper(identity); !fits) {
-        co_return http::error_response(fits.error());
-    }
-    co_return to_response(co_await read_members(identity, kLimit));
+    CO_TRY_VOID(check_is_zookeeper(identity));
+    CO_TRY(const auto members, co_await read_members(identity, kLimit));
+    co_return agent_api::to_json_value(members);
 }
 
-net::awaitable<Response> post_members(ApiParts& parts, Request request) {
+net::awaitable<Result<Json::Value>> post_members(ApiParts& parts, Request request) {
     const auto& identity = parts.node.identity();
-    if (const auto fits = check_is_zookeeper(identity); !fits) {
-        co_return http::error_response(fits.error());
+    CO_TRY_VOID(check_is_zookeeper(identity));
+    CO_TRY(auto change, read_change(request.body, identity));
+    if (change.step.votes) {
+        CO_TRY(const auto document, co_await run_blocking(parts.disk, [&parts] {
+                   return load_accepted(parts.folders);
+               }));
+        change.line = line_of_server(render_dynamic_config(document, identity), identity.id);
     }
-    auto change = read_change(request.body, identity);
-    if (!change) {
-        co_return http::error_response(change.error());
-    }
-    if (change->step.votes) {
-        const auto document =
-            co_await run_blocking(parts.disk, [&parts] { return load_accepted(parts.folders); });
-        if (!document) {
-            co_return http::error_response(document.error());
-        }
-        change->line = line_of_server(render_dynamic_config(*document, identity), identity.id);
-    }
-    co_return to_response(co_await change_members(identity, *std::move(change), kLimit));
+    CO_TRY(const auto members, co_await change_members(identity, std::move(change), kLimit));
+    co_return agent_api::to_json_value(members);
 }
 
 }  // namespace ballast::agent

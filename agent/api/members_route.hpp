@@ -7,10 +7,10 @@
 
 namespace ballast::agent {
 
-boost::asio::awaitable<http::Response> get_members(ApiParts& parts, http::Request request);
+boost::asio::awaitable<Result<Json::Value>> get_members(ApiParts& parts, http::Request request);
 // {"id":4,"votes":true}: asked of that server itself, which knows its addresses. Or "votes":false:
 // asked of one that stays.
-boost::asio::awaitable<http::Response> post_members(ApiParts& parts, http::Request request);
+boost::asio::awaitable<Result<Json::Value>> post_members(ApiParts& parts, http::Request request);
 
 // Errors: refused (code WRONG_ROLE).
 Result<void> check_is_zookeeper(const NodeIdentity& identity);

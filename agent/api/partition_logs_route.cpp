@@ -5,7 +5,7 @@
 #include "agent/facts/log_dir.hpp"
 #include "agent/node/accepted_document.hpp"
 #include "agent/node/preparation.hpp"
-#include "common/http/envelope.hpp"
+#include "common/base/json_array.hpp"
 #include "common/net/blocking.hpp"
 
 namespace ballast::agent {
@@ -21,22 +21,18 @@ Result<Json::Value> list_partition_logs(const NodeFolder& folders, const NodeIde
         dirs.push_back({.path = std::move(dir)});
     }
     Json::Value out;
-    out["logs"] = Json::arrayValue;
-    for (const auto& name : logs_in(dirs)) {
-        out["logs"].append(name);
-    }
+    out["logs"] = json_array(logs_in(dirs));
     return out;
 }
 
 }  // namespace
 
-boost::asio::awaitable<http::Response> get_partition_logs(ApiParts& parts,
-                                                          http::Request /*request*/) {
-    const auto logs = co_await run_blocking(
-        parts.log_readers, [folders = parts.folders, identity = parts.node.identity()] {
-            return list_partition_logs(folders, identity);
-        });
-    co_return logs ? http::json_response(*logs) : http::error_response(logs.error());
+boost::asio::awaitable<Result<Json::Value>> get_partition_logs(ApiParts& parts,
+                                                               http::Request /*request*/) {
+    return run_blocking(parts.log_readers,
+                        [folders = parts.folders, identity = parts.node.identity()] {
+                            return list_partition_logs(folders, identity);
+                        });
 }
 
 }  // namespace ballast::agent

@@ -6,6 +6,7 @@
 
 namespace ballast::agent {
 
-boost::asio::awaitable<http::Response> get_partition_logs(ApiParts& parts, http::Request request);
+boost::asio::awaitable<Result<Json::Value>> get_partition_logs(ApiParts& parts,
+                                                               http::Request request);
 
 }  // namespace ballast::agent

@@ -77,14 +77,10 @@ net::awaitable<Response> post_canary(ApiParts& parts, Request request) {
     co_return http::json_response(to_json_value(parts.report()), 202);
 }
 
-net::awaitable<Response> post_peers(ApiParts& parts, Request request) {
-    auto peers = parse_peers(request.body);
-    if (!peers) {
-        co_return http::error_response(peers.error());
-    }
-    const auto kept = co_await parts.take_peers(*std::move(peers));
-    co_return kept ? http::json_response(to_json_value(parts.report()))
-                   : http::error_response(kept.error());
+net::awaitable<Result<Json::Value>> post_peers(ApiParts& parts, Request request) {
+    CO_TRY(auto peers, parse_peers(request.body));
+    CO_TRY_VOID(co_await parts.take_peers(std::move(peers)));
+    co_return to_json_value(parts.report());
 }
 
 http::Handler bind(ApiParts& parts, net::awaitable<Response> (*handler)(ApiParts&, Request)) {
@@ -104,10 +100,14 @@ net::awaitable<Response> respond_with_json(ApiParts& parts, JsonHandler handler,
 
 }  // namespace
 
+http::Handler json_handler(ApiParts& parts, JsonHandler handler) {
+    return [&parts, handler](Request request) {
+        return respond_with_json(parts, handler, std::move(request));
+    };
+}
+
 http::Route json_route(ApiParts& parts, const char* method, const char* path, JsonHandler handler) {
-    return {method, path, Role::operator_, http::Handler([&parts, handler](Request request) {
-                return respond_with_json(parts, handler, std::move(request));
-            })};
+    return {method, path, Role::operator_, json_handler(parts, handler)};
 }
 
 std::vector<http::Route> make_routes(ApiParts& parts) {
@@ -119,17 +119,19 @@ std::vector<http::Route> make_routes(ApiParts& parts) {
         {"POST", "/v1/commands", Role::operator_, bind(parts, post_command)},
         {"GET", "/v1/commands/{id}", Role::viewer, bind(parts, get_command)},
         {"POST", "/v1/canary", Role::operator_, bind(parts, post_canary)},
-        {"GET", "/v1/members", Role::viewer, bind(parts, get_members)},
-        {"POST", "/v1/members", Role::operator_, bind(parts, post_members)},
-        {"DELETE", "/v1/controllers", Role::operator_, bind(parts, delete_controllers)},
-        {"POST", "/v1/partition-versions", Role::operator_, bind(parts, post_partition_versions)},
-        {"POST", "/v1/retirement", Role::operator_, bind(parts, post_retirement)},
-        {"POST", "/v1/peers", Role::operator_, bind(parts, post_peers), std::size_t{1} << 20U},
-        {"GET", "/v1/partition-logs", Role::viewer, bind(parts, get_partition_logs)},
+        {"GET", "/v1/members", Role::viewer, json_handler(parts, get_members)},
+        json_route(parts, "POST", "/v1/members", post_members),
+        json_route(parts, "DELETE", "/v1/controllers", delete_controllers),
+        json_route(parts, "POST", "/v1/partition-versions", post_partition_versions),
+        json_route(parts, "POST", "/v1/retirement", post_retirement),
+        {"POST", "/v1/peers", Role::operator_, json_handler(parts, post_peers),
+         std::size_t{1} << 20U},
+        {"GET", "/v1/partition-logs", Role::viewer, json_handler(parts, get_partition_logs)},
         {"GET", "/v1/password-serials", Role::viewer, bind(parts, get_password_serials)},
         next_document_route(parts),
-        kafka_version_route(parts),
-        stored_features_route(parts),
+        {"GET", "/v1/kafka-versions/{version}", Role::viewer,
+         json_handler(parts, get_kafka_version)},
+        {"GET", "/v1/stored-features", Role::viewer, json_handler(parts, get_stored_features)},
         metrics_route(parts, Role::viewer),
     };
     for (auto& more :

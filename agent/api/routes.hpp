@@ -59,8 +59,10 @@ struct ApiParts {
     std::map<std::string, WallTime> listener_certificates = {};  // Their expiry, by listener.
 };
 
-// Returns a route for operators and the coordinator.
 using JsonHandler = boost::asio::awaitable<Result<Json::Value>> (*)(ApiParts&, http::Request);
+// Answers with the value, or with the error.
+http::Handler json_handler(ApiParts& parts, JsonHandler handler);
+// Returns a route for operators and the coordinator.
 http::Route json_route(ApiParts& parts, const char* method, const char* path, JsonHandler handler);
 
 // Of the control API (7443, mutual TLS).
