@@ -8,6 +8,7 @@
 
 #include "agent/facts/command_line.hpp"
 #include "agent/metrics/exposition/java_number.hpp"
+#include "common/base/json_array.hpp"
 
 namespace ballast::agent {
 namespace {
@@ -39,18 +40,10 @@ struct ToJson {
         return out;
     }
     Json::Value operator()(const jmx::TabularData& data) const {
-        Json::Value out(Json::arrayValue);
-        for (const auto& row : data.rows) {
-            out.append((*this)(row));
-        }
-        return out;
+        return json_array(data.rows, *this);
     }
     Json::Value operator()(const jmx::Array& data) const {
-        Json::Value out(Json::arrayValue);
-        for (const auto& element : data.elements) {
-            out.append(to_json_value(element));
-        }
-        return out;
+        return json_array(data.elements, [](const auto& one) { return to_json_value(one); });
     }
     Json::Value operator()(const jmx::Other& other) const {
         return other.text.empty() ? other.class_name : other.text;

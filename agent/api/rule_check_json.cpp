@@ -6,6 +6,7 @@
 #include <chrono>
 
 #include "agent/metrics/exposition/text_writer.hpp"
+#include "common/base/json_array.hpp"
 #include "common/base/text.hpp"
 
 namespace ballast::agent {
@@ -89,10 +90,7 @@ Json::Value checked_rules(std::span<const document::Problem> warnings,
         }
     }
     out["metrics_in_all"] = Json::UInt64{collected.families.size()};
-    out["rules"] = Json::arrayValue;
-    for (const auto& rule : trial.check.rules) {
-        out["rules"].append(to_value(rule));
-    }
+    out["rules"] = json_array(trial.check.rules, [](const auto& rule) { return to_value(rule); });
     out["findings"] = Json::arrayValue;
     for (const auto* const list : {&collected.problems, &trial.problems}) {
         for (const auto& finding : *list) {

@@ -3,9 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <boost/asio/steady_timer.hpp>
-#include <boost/asio/this_coro.hpp>
-#include <boost/asio/use_awaitable.hpp>
 #include <cstdint>
 #include <optional>
 
@@ -15,6 +12,7 @@
 #include "common/base/properties.hpp"
 #include "common/base/text.hpp"
 #include "common/base/time_left.hpp"
+#include "common/net/pause.hpp"
 
 namespace ballast::agent {
 namespace {
@@ -120,14 +118,12 @@ bool has_ended_here(std::string_view incarnation) {
 net::awaitable<Result<bool>> deregister(DeadBroker broker) {
     const auto until = broker.ended + broker.session_timeout / 2;
     Remains remains(std::move(broker), until);
-    net::steady_timer timer(co_await net::this_coro::executor);
     for (;;) {
         const auto removed = co_await remains.remove();
         if (removed || removed.error().kind == ErrorKind::refused || time_left(until) <= kAgain) {
             co_return removed;
         }
-        timer.expires_after(kAgain);
-        co_await timer.async_wait(net::use_awaitable);
+        co_await async_pause(kAgain);
     }
 }
 

@@ -8,6 +8,7 @@
 #include "common/agent_api/stop_purpose.hpp"
 #include "common/base/bytes.hpp"
 #include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 
 namespace ballast::agent {
 namespace {
@@ -112,10 +113,7 @@ Json::Value to_value(const Journal& journal) {
     if (!journal.operation.empty()) {
         out["operation"] = journal.operation;
     }
-    out["commands"] = Json::Value(Json::arrayValue);
-    for (const auto& record : journal.commands) {
-        out["commands"].append(to_value(record));
-    }
+    out["commands"] = json_array(journal.commands, [](const auto& one) { return to_value(one); });
     if (journal.hold) {
         out["hold"] = to_value(*journal.hold);
     }

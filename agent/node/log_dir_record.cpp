@@ -11,6 +11,7 @@
 #include "agent/node/accepted_document.hpp"
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 #include "common/cluster/cluster_nodes.hpp"
 #include "common/cluster/partition_name.hpp"
 #include "common/document/checks.hpp"
@@ -61,10 +62,7 @@ Result<DirNames> read_dir_record(const NodeFolder& folders) {
 
 Result<void> write_dir_record(const NodeFolder& folders, const DirNames& names) {
     Json::Value root;
-    root["dirs"] = Json::arrayValue;
-    for (const auto& name : names) {
-        root["dirs"].append(name);
-    }
+    root["dirs"] = json_array(names);
     TRY([[maybe_unused]] const bool changed,
         update_file_durably(record_file(folders), to_json(root) + "\n", kPrivateFile));
     return {};

@@ -2,14 +2,13 @@
 
 #include <fmt/format.h>
 
-#include <boost/asio/steady_timer.hpp>
 #include <boost/asio/this_coro.hpp>
 
 #include "agent/secrets/agent_credentials.hpp"
 #include "agent/secrets/fetched_folder.hpp"
 #include "agent/secrets/listener_secrets.hpp"
-#include "common/net/await.hpp"
 #include "common/net/blocking.hpp"
+#include "common/net/pause.hpp"
 
 namespace ballast::agent {
 
@@ -141,10 +140,8 @@ net::awaitable<void> FetchedSecrets::keep_login() {
 }
 
 net::awaitable<void> FetchedSecrets::follow(std::function<bool()> serves) {
-    net::steady_timer pause(co_await net::this_coro::executor);
     for (;;) {
-        pause.expires_after(kPause);
-        (void)co_await pause.async_wait(kAwait);
+        co_await async_pause(kPause);
         if (serves()) {  // else a start brings what it needs
             co_await look();
         }

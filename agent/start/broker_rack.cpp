@@ -3,14 +3,12 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <boost/asio/steady_timer.hpp>
-#include <boost/asio/this_coro.hpp>
-#include <boost/asio/use_awaitable.hpp>
 
 #include "agent/node/machine_rack.hpp"
 #include "agent/start/ask_coordinator.hpp"
 #include "common/base/json.hpp"
 #include "common/net/blocking.hpp"
+#include "common/net/pause.hpp"
 
 namespace ballast::agent {
 namespace {
@@ -66,7 +64,6 @@ net::awaitable<std::optional<StartVerdict>> settle_rack(RackQuestion question) {
             ? std::nullopt
             : std::optional(wait_for_rack(kept.error().message));
     }
-    net::steady_timer pause(co_await net::this_coro::executor);
     const auto begin = question.clock.steady();
     const auto silent = [&] {
         return std::chrono::duration_cast<milliseconds>(question.clock.steady() - begin);
@@ -99,8 +96,7 @@ net::awaitable<std::optional<StartVerdict>> settle_rack(RackQuestion question) {
             case RackStep::take_known:
                 co_return std::nullopt;
             case RackStep::ask_again:
-                pause.expires_after(std::min(kRackAgain, kLongestWithoutRack - silent()));
-                co_await pause.async_wait(net::use_awaitable);
+                co_await async_pause(std::min(kRackAgain, kLongestWithoutRack - silent()));
                 break;
             case RackStep::wait:
                 co_return wait_for_rack(told.error().message);

@@ -1,9 +1,6 @@
 #include "agent/stop/broker_fencing.hpp"
 
 #include <algorithm>
-#include <boost/asio/steady_timer.hpp>
-#include <boost/asio/this_coro.hpp>
-#include <boost/asio/use_awaitable.hpp>
 #include <list>
 #include <map>
 #include "agent/node/log_dir_record.hpp"
@@ -13,6 +10,7 @@
 #include "common/kafka/broker_fence.hpp"
 #include "common/kafka/end_quorum_epoch.hpp"
 #include "common/kafka/metadata_log.hpp"
+#include "common/net/pause.hpp"
 
 namespace ballast::agent {
 namespace {
@@ -80,7 +78,6 @@ boost::asio::awaitable<bool> start_election(NodeIdentity broker, DeadRegistratio
 
 boost::asio::awaitable<Result<bool>> fence_broker(NodeIdentity broker, DeadRegistration dead,
                                                   const Clock& clock) {
-    boost::asio::steady_timer pause(co_await boost::asio::this_coro::executor);
     std::map<int, Result<kafka::Connection>> connections;
     std::string problem = "no controller is active";
     for (const auto until = clock.steady() + kElectionPatience; clock.steady() < until;) {
@@ -105,8 +102,7 @@ boost::asio::awaitable<Result<bool>> fence_broker(NodeIdentity broker, DeadRegis
                 co_return fenced;
             }
         }
-        pause.expires_after(kElectionPoll);
-        co_await pause.async_wait(boost::asio::use_awaitable);
+        co_await async_pause(kElectionPoll);
     }
     co_return fail(ErrorKind::unreachable, problem);
 }

@@ -4,14 +4,12 @@
 
 #include <algorithm>
 #include <boost/asio/co_spawn.hpp>
-#include <boost/asio/steady_timer.hpp>
-#include <boost/asio/this_coro.hpp>
-#include <boost/asio/use_awaitable.hpp>
 
 #include "agent/relay/broker_login.hpp"
 #include "agent/relay/zookeeper_login.hpp"
 #include "agent/start/ask_coordinator.hpp"
 #include "agent/stop/own_check.hpp"
+#include "common/net/pause.hpp"
 
 namespace ballast::agent {
 namespace {
@@ -80,7 +78,6 @@ net::awaitable<void> wait(Departure departure) {
     auto needed = begin;
     std::string told;
     std::string objected;
-    net::steady_timer timer(co_await net::this_coro::executor);
     for (;;) {
         const auto answer = co_await ask_to_end(departure);
         if (answer && answer->empty()) {
@@ -117,8 +114,7 @@ net::awaitable<void> wait(Departure departure) {
             departure.log("stopping without the coordinator's approval: the wait timed out");
             co_return;
         }
-        timer.expires_after(kAskAgain);
-        co_await timer.async_wait(net::use_awaitable);
+        co_await async_pause(kAskAgain);
     }
 }
 

@@ -1,8 +1,6 @@
 #include "agent/stop/shutdown_without_quorum.hpp"
 
-#include <boost/asio/steady_timer.hpp>
 #include <boost/asio/this_coro.hpp>
-#include <boost/asio/use_awaitable.hpp>
 #include <chrono>
 #include <csignal>
 #include <string>
@@ -16,6 +14,7 @@
 #include "common/document/broker_ids.hpp"
 #include "common/net/blocking.hpp"
 #include "common/net/connect.hpp"
+#include "common/net/pause.hpp"
 
 namespace ballast::agent {
 namespace {
@@ -54,14 +53,12 @@ boost::asio::awaitable<bool> wait_for_lost_quorum(KafkaQuorum quorum, NodeFolder
         co_return false;
     }
     const auto port = login->port;
-    boost::asio::steady_timer timer(co_await boost::asio::this_coro::executor);
     auto last_reachable = clock.steady();
     while (identify_process(jvm.pid) == jvm) {
         if (clock.steady() - last_reachable >= kQuorumPatience) {
             co_return true;
         }
-        timer.expires_after(kQuorumProbeInterval);
-        co_await timer.async_wait(boost::asio::use_awaitable);
+        co_await async_pause(kQuorumProbeInterval);
         if (co_await is_majority_reachable(quorum, port, true) ||
             co_await is_majority_reachable(quorum, port, false)) {
             last_reachable = clock.steady();

@@ -4,8 +4,6 @@
 #include <fmt/ranges.h>
 #include <openssl/crypto.h>
 
-#include <boost/asio/steady_timer.hpp>
-#include <boost/asio/this_coro.hpp>
 #include <chrono>
 #include <vector>
 
@@ -16,14 +14,15 @@
 #include "agent/secrets/reload_schedule.hpp"
 #include "agent/secrets/tls_ports.hpp"
 #include "common/base/bytes.hpp"
+#include "common/base/collect.hpp"
 #include "common/base/files.hpp"
 #include "common/cluster/cluster_nodes.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/document/vault.hpp"
 #include "common/kafka/incremental_alter_configs.hpp"
 #include "common/kafka/own_changes.hpp"
-#include "common/net/await.hpp"
 #include "common/net/blocking.hpp"
+#include "common/net/pause.hpp"
 #include "common/tls/authority.hpp"
 #include "common/tls/served_certificate.hpp"
 
@@ -329,11 +328,8 @@ class Follower {
             unserved_.reset();
             told_.clear();
             if (std::exchange(is_renewed_, false)) {
-                std::vector<std::string> names;
-                names.reserve(stores.ports.size());
-                for (const auto& expected : stores.ports) {
-                    names.push_back(expected.port.name);
-                }
+                const auto names = to_vector(
+                    stores.ports, [](const auto& expected) { return expected.port.name; });
                 parts_.tell(
                     fmt::format("the node's certificate was renewed and is presented to clients on "
                                 "{} without a restart",
@@ -394,11 +390,9 @@ class Follower {
 }  // namespace
 
 net::awaitable<void> follow_certificate(ListenerRenewal parts) {
-    net::steady_timer pause(co_await net::this_coro::executor);
     std::optional<Follower> follower;
     for (;;) {
-        pause.expires_after(kLook);
-        (void)co_await pause.async_wait(kAwait);
+        co_await async_pause(kLook);
         if (!parts.serves()) {
             follower.reset();  // the start takes what there is
             parts.warnings.clear();

@@ -1,6 +1,7 @@
 #include <json/json.h>
 
 #include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 #include "common/base/utf8.hpp"
 
 namespace ballast {
@@ -25,11 +26,7 @@ Json::Value json_object(std::initializer_list<std::pair<const char*, Json::Value
 }
 
 Json::Value text_array(const std::vector<std::string>& values) {
-    Json::Value out(Json::arrayValue);
-    for (const auto& value : values) {
-        out.append(value);
-    }
-    return out;
+    return json_array(values);
 }
 
 }  // namespace ballast

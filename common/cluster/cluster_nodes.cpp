@@ -8,6 +8,7 @@
 
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 #include "common/net/address.hpp"
 
 namespace ballast {
@@ -167,10 +168,7 @@ std::string to_json(const ClusterNodes& cluster) {
         root["cluster_id"] = cluster.cluster_id;
         root["voting_brokers"] = cluster.voting_brokers;
     }
-    root["nodes"] = Json::Value(Json::arrayValue);
-    for (const auto& node : cluster.nodes) {
-        root["nodes"].append(to_json_value(node));
-    }
+    root["nodes"] = json_array(cluster.nodes, [](const auto& node) { return to_json_value(node); });
     return to_json(root, true) + "\n";
 }
 

@@ -6,7 +6,9 @@
 #include <utility>
 
 #include <cctype>
+#include "common/base/collect.hpp"
 #include "common/base/json.hpp"
+#include "common/base/text.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/net/address.hpp"
 
@@ -76,11 +78,7 @@ bool KafkaQuorum::has_controller(int id) const {
 }
 
 std::string KafkaQuorum::controller_addresses() const {
-    std::string list;
-    for (const auto& controller : controllers) {
-        list += (list.empty() ? "" : ",") + controller.address;
-    }
-    return list;
+    return join(to_vector(controllers, [](const auto& one) { return one.address; }), ",");
 }
 
 Result<NodeIdentity> parse_node_identity(std::string_view json) {

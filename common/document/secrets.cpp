@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "common/base/collect.hpp"
 #include "common/base/text.hpp"
 
 namespace ballast::document {
@@ -172,11 +173,7 @@ Document without_secrets(Document document) {
 }
 
 std::vector<std::string> literal_secrets(const Document& document) {
-    std::vector<std::string> keys;
-    for (auto& change : changes(without_secrets(document), document)) {
-        keys.push_back(std::move(change.key));
-    }
-    return keys;
+    return to_vector(changes(without_secrets(document), document), &Change::key);
 }
 
 }  // namespace ballast::document

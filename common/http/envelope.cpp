@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 
 namespace ballast::http {
 namespace {
@@ -54,10 +55,7 @@ Response envelope(int status, std::string_view code, const std::string& message,
     for (const auto& [name, value] : details) {
         error["details"][name] = value;
     }
-    error["blockers"] = Json::Value(Json::arrayValue);
-    for (const auto& blocker : blockers) {
-        error["blockers"].append(blocker);
-    }
+    error["blockers"] = json_array(blockers);
     Json::Value root(Json::objectValue);
     root["error"] = std::move(error);
     return json_response(root, status);

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "common/base/collect.hpp"
 #include "common/kafka/metadata_log.hpp"
 #include "common/kafka/wire.hpp"
 
@@ -166,12 +167,7 @@ std::string first_voters(std::span<const FirstVoter> voters, const std::string& 
 std::string first_features(std::span<const FeatureLevel> features, WallTime now) {
     Snapshot snapshot(now);
     snapshot.add_batch(std::vector<Record>{Snapshot::header(0)}, true);
-    std::vector<Record> records;
-    records.reserve(features.size());
-    for (const auto& feature : features) {
-        records.push_back(feature_record(feature));
-    }
-    snapshot.add_batch(records, false);
+    snapshot.add_batch(to_vector(features, feature_record), false);
     return snapshot.end();
 }
 

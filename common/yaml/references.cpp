@@ -8,6 +8,8 @@
 #include <set>
 #include <utility>
 
+#include "common/base/collect.hpp"
+
 namespace ballast::yaml {
 namespace {
 
@@ -84,10 +86,7 @@ void merge(Node& map, std::vector<Node> values) {
     if (values.empty()) {
         return;
     }
-    std::set<std::string> keys;
-    for (const auto& entry : map.entries) {
-        keys.insert(entry.key);
-    }
+    auto keys = to_set(map.entries, &Entry::key);
     std::vector<Entry> entries;
     const auto take = [&](Node& other) {
         if (other.kind != Kind::map) {

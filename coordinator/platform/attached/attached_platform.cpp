@@ -2,12 +2,10 @@
 
 #include <fmt/format.h>
 #include <json/value.h>
-#include <boost/asio/steady_timer.hpp>
-#include <boost/asio/this_coro.hpp>
-#include <boost/asio/use_awaitable.hpp>
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
 #include "common/net/blocking.hpp"
+#include "common/net/pause.hpp"
 #include "coordinator/direct/topic_rights.hpp"
 #include "coordinator/model/agentless_errors.hpp"
 #include "coordinator/plan/evidence.hpp"
@@ -75,7 +73,6 @@ class AttachedPlatform final : public Platform {
     }
 
     awaitable<void> attend(Coordinator coordinator) override {
-        boost::asio::steady_timer pause(co_await boost::asio::this_coro::executor);
         for (;;) {
             co_await abandon_restarts(coordinator);
             if (!has_fresh_metadata(coordinator.view())) {
@@ -87,8 +84,7 @@ class AttachedPlatform final : public Platform {
                 co_await watch_certificates(coordinator);
                 co_await all_.canary.tend(coordinator.view, all_.disk);
             }
-            pause.expires_after(std::chrono::milliseconds{500});
-            co_await pause.async_wait(boost::asio::use_awaitable);
+            co_await async_pause(std::chrono::milliseconds{500});
         }
     }
 

@@ -2,9 +2,7 @@
 
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
-#include <boost/asio/steady_timer.hpp>
 #include <boost/asio/this_coro.hpp>
-#include <boost/asio/use_awaitable.hpp>
 #include "common/base/files.hpp"
 #include "common/kafka/canary_topic_name.hpp"
 #include "common/kafka/create_topics.hpp"
@@ -12,6 +10,7 @@
 #include "common/kafka/own_changes.hpp"
 #include "common/kafka/produce.hpp"
 #include "common/net/blocking.hpp"
+#include "common/net/pause.hpp"
 #include "common/net/run_here.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
@@ -128,7 +127,6 @@ awaitable<void> DirectCanary::tend(std::function<const ClusterView&()> view,
 
 awaitable<void> DirectCanary::write(std::uint32_t partition,
                                     std::function<const ClusterView&()> view) {
-    boost::asio::steady_timer pause(co_await boost::asio::this_coro::executor);
     auto& writer = writers_[partition];
     Result<kafka::Connection> connection = fail(ErrorKind::unreachable, "it is starting");
     for (const auto* topic = find_canary_topic(view());
@@ -159,8 +157,7 @@ awaitable<void> DirectCanary::write(std::uint32_t partition,
                 connection = std::unexpected(written.error());
             }
         }
-        pause.expires_after(kCanaryPeriod);
-        co_await pause.async_wait(boost::asio::use_awaitable);
+        co_await async_pause(kCanaryPeriod);
     }
     writers_.erase(partition);
 }

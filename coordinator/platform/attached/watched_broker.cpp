@@ -2,14 +2,12 @@
 
 #include <fmt/format.h>
 #include <json/value.h>
-#include <boost/asio/steady_timer.hpp>
-#include <boost/asio/this_coro.hpp>
-#include <boost/asio/use_awaitable.hpp>
 #include <csignal>
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
 #include "common/kafka/broker_questions.hpp"
 #include "common/net/blocking.hpp"
+#include "common/net/pause.hpp"
 #include "coordinator/agents/broker_channel.hpp"
 #include "coordinator/model/agentless_errors.hpp"
 #include "coordinator/platform/attached/attachment.hpp"
@@ -52,7 +50,6 @@ awaitable<Result<void>> record_restart(AttachedBrokers& all, std::int32_t id,
 
 // Returns whether the command has ended.
 awaitable<bool> end_command(AttachedBrokers& all, ProcessIdentity command) {
-    boost::asio::steady_timer pause(co_await boost::asio::this_coro::executor);
     std::vector<ProcessIdentity> processes;
     for (const int signal : {SIGTERM, SIGKILL}) {
         const auto found = co_await run_blocking(all.disk, [&] {
@@ -62,8 +59,7 @@ awaitable<bool> end_command(AttachedBrokers& all, ProcessIdentity command) {
                           std::back_inserter(processes));
         signal_processes(processes, signal);
         for (int i = 0; i < 50 && signal_processes(processes, 0); ++i) {
-            pause.expires_after(std::chrono::milliseconds{100});
-            co_await pause.async_wait(boost::asio::use_awaitable);
+            co_await async_pause(std::chrono::milliseconds{100});
         }
     }
     co_return SystemProcesses().ended(command).has_value() ||

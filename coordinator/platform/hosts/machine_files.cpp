@@ -11,6 +11,7 @@
 #include "common/base/clock.hpp"
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 #include "common/cluster/desired_state.hpp"
 #include "common/cluster/replication_password.hpp"
 #include "coordinator/operations/moved_journal.hpp"
@@ -198,10 +199,7 @@ std::string to_json_text(const MachineRecord& record) {
     Json::Value root;
     root["cluster"] = record.cluster;
     root["machine"] = record.machine;
-    root["nodes"] = Json::Value(Json::arrayValue);
-    for (const auto& node : record.nodes) {
-        root["nodes"].append(node);
-    }
+    root["nodes"] = json_array(record.nodes);
     root["coordinator"] = record.coordinator;
     return to_json(root, true) + "\n";
 }

@@ -6,11 +6,8 @@
 
 #include <algorithm>
 #include <atomic>
-#include <boost/asio/as_tuple.hpp>
 #include <boost/asio/co_spawn.hpp>
-#include <boost/asio/steady_timer.hpp>
 #include <boost/asio/this_coro.hpp>
-#include <boost/asio/use_awaitable.hpp>
 #include <mutex>
 #include <optional>
 #include <utility>
@@ -23,6 +20,7 @@
 #include "common/document/pools.hpp"
 #include "common/document/secrets.hpp"
 #include "common/net/blocking.hpp"
+#include "common/net/pause.hpp"
 #include "common/net/run_here.hpp"
 #include "coordinator/plan/controller_switch.hpp"
 #include "coordinator/plan/document_steps.hpp"
@@ -96,12 +94,11 @@ class KubernetesPlatform final : public Platform {
     }
 
     net::awaitable<void> attend(Coordinator coordinator) override {
-        net::steady_timer pause(co_await net::this_coro::executor);
         const SystemClock clock;
         auto renewed = clock.steady();
         int silent = 0;
         net::co_spawn(
-            pause.get_executor(), watch_own_pod(*api_, in_.pod),
+            co_await net::this_coro::executor, watch_own_pod(*api_, in_.pod),
             [this, end = coordinator.start_anew](const std::exception_ptr&, const Error& why) {
                 is_replaced_ = is_replaced_ || why.kind != ErrorKind::not_found;
                 end(why.message);
@@ -145,8 +142,7 @@ class KubernetesPlatform final : public Platform {
                                            .has_terminating_pods = pods_->has_terminating_pods()},
                                           chart_->version());
             }
-            pause.expires_after(next.value_or(kAfterError));
-            (void)co_await pause.async_wait(net::as_tuple(net::use_awaitable));
+            co_await async_pause(next.value_or(kAfterError));
         }
         coordinator.start_anew("another coordinator has taken control of this cluster");
     }

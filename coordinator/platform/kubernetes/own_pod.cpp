@@ -1,11 +1,7 @@
 #include "coordinator/platform/kubernetes/own_pod.hpp"
 
-#include <boost/asio/as_tuple.hpp>
-#include <boost/asio/steady_timer.hpp>
-#include <boost/asio/this_coro.hpp>
-#include <boost/asio/use_awaitable.hpp>
-
 #include "common/base/clock.hpp"
+#include "common/net/pause.hpp"
 
 namespace ballast::coordinator {
 
@@ -21,7 +17,6 @@ net::awaitable<Result<void>> check_own_pod(KubernetesApi api, std::string pod) {
 
 net::awaitable<Error> watch_own_pod(KubernetesApi api, std::string pod, PodLease lease) {
     const SystemClock clock;
-    net::steady_timer pause(co_await net::this_coro::executor);
     for (auto confirmed = clock.steady();;) {
         const auto asked = clock.steady();
         const auto checked = co_await check_own_pod(api, pod);
@@ -31,8 +26,7 @@ net::awaitable<Error> watch_own_pod(KubernetesApi api, std::string pod, PodLease
                    clock.steady() - confirmed >= lease.duration) {
             co_return in_context(checked.error(), "another coordinator may take over");
         }
-        pause.expires_after(lease.period);
-        (void)co_await pause.async_wait(net::as_tuple(net::use_awaitable));
+        co_await async_pause(lease.period);
     }
 }
 

@@ -2,16 +2,14 @@
 
 #include <fmt/format.h>
 
-#include <boost/asio/steady_timer.hpp>
-#include <boost/asio/this_coro.hpp>
 #include <cstdio>
 #include <utility>
 
 #include "common/base/clock.hpp"
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
-#include "common/net/await.hpp"
 #include "common/net/blocking.hpp"
+#include "common/net/pause.hpp"
 #include "coordinator/operations/moved_journal.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 #include "coordinator/state/declarations_file.hpp"
@@ -70,10 +68,8 @@ class LocalPlatform final : public Platform {
 
     // Scaling and the installation of a host bundle change the list of nodes.
     boost::asio::awaitable<void> attend(Coordinator coordinator) override {
-        boost::asio::steady_timer pause(co_await boost::asio::this_coro::executor);
         for (;;) {
-            pause.expires_after(kLook);
-            (void)co_await pause.async_wait(kAwait);
+            co_await async_pause(kLook);
             const auto now = co_await run_blocking(coordinator.disk,
                                                    [file = identity()] { return read_file(file); });
             if (now && *now != known_) {

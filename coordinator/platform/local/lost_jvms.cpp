@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "common/base/collect.hpp"
 #include "common/base/json.hpp"
 
 namespace ballast {
@@ -43,12 +44,7 @@ std::vector<std::string> takeover_order(const std::vector<NodeIdentity>& nodes,
         return std::tuple(node.role != Role::kafka, node.name == controller || node.name == leader,
                           node.id);
     });
-    std::vector<std::string> names;
-    names.reserve(sorted.size());
-    for (const auto& node : sorted) {
-        names.push_back(node.name);
-    }
-    return names;
+    return to_vector(sorted, &NodeIdentity::name);
 }
 
 Takeover decide_takeover(Kind answer, bool allowed, bool patient) {

@@ -13,6 +13,7 @@
 #include <map>
 #include <system_error>
 
+#include "common/base/collect.hpp"
 #include "common/base/files.hpp"
 #include "common/base/text.hpp"
 #include "common/net/address.hpp"
@@ -93,12 +94,7 @@ std::vector<DiskFact> measure_disks(const std::vector<PlannedNode>& nodes) {
             }
         }
     }
-    std::vector<DiskFact> result;
-    result.reserve(disks.size());
-    for (auto& [folder, disk] : disks) {
-        result.push_back(std::move(disk));
-    }
-    return result;
+    return to_vector(disks, [](const auto& entry) { return entry.second; });
 }
 
 }  // namespace
