@@ -75,7 +75,6 @@ std::optional<ProcessSample> sample_process(pid_t pid, bool look_at_threads) {
     ProcessSample sample{.process = *identity,
                          .stopped = fields[0] == "T" || fields[0] == "t",
                          .cpu_ticks = count_of(fields[kUserTime]) + count_of(fields[kUserTime + 1]),
-                         .looked_at_threads = look_at_threads,
                          .disk_waiters = {}};
     if (look_at_threads) {
         sample.disk_waiters = find_disk_waiters(folder);

@@ -24,7 +24,6 @@ struct ProcessSample {
     ProcessIdentity process;
     bool stopped = false;         // by a signal (T) or a debugger (t)
     std::uint64_t cpu_ticks = 0;  // utime + stime of all its threads
-    bool looked_at_threads = false;
     std::vector<DiskWaiter> disk_waiters;
 };
 

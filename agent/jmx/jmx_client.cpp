@@ -423,14 +423,6 @@ net::awaitable<Result<Value>> JmxClient::attribute(ObjectName name, std::string 
         limit);
 }
 
-net::awaitable<Result<void>> JmxClient::keep_alive(Limit limit) {
-    const auto domain = co_await impl_->ask<std::string>(
-        [](const ObjectId& connection) { return Call{.bytes = default_domain_call(connection)}; },
-        [](const JavaGraph& graph, Ref ref) -> Result<std::string> { return graph.text(ref); },
-        limit);
-    co_return domain ? Result<void>{} : std::unexpected(domain.error());
-}
-
 net::awaitable<void> JmxClient::close(Limit limit) {
     if (impl_->session && impl_->link.is_open()) {
         const Call call{.bytes = close_call(impl_->session->connection), .gives_object = false};

@@ -106,8 +106,6 @@ class JmxClient {
     // One attribute, and why where it cannot be read.
     boost::asio::awaitable<Result<Value>> attribute(ObjectName name, std::string attribute,
                                                     Limit limit);
-    // To be called when nothing was for more than 60 s.
-    boost::asio::awaitable<Result<void>> keep_alive(Limit limit);
     // Tells the JVM, if it can be told within the limit.
     boost::asio::awaitable<void> close(Limit limit);
 

@@ -141,10 +141,6 @@ std::string close_call(const ObjectId& connection) {
 }
 
 // In all that follow, the last null is the subject to delegate to.
-std::string default_domain_call(const ObjectId& connection) {
-    return Writer(connection, kGetDefaultDomain).null().take();
-}
-
 std::string domains_call(const ObjectId& connection) {
     return Writer(connection, kGetDomains).null().take();
 }

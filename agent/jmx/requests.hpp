@@ -47,8 +47,6 @@ inline constexpr Method kGetAttributes{
     6285293806596348999};
 inline constexpr Method kGetDomains{"getDomains(Ljavax/security/auth/Subject;)[Ljava/lang/String;",
                                     -6662314179953625551};
-inline constexpr Method kGetDefaultDomain{
-    "getDefaultDomain(Ljavax/security/auth/Subject;)Ljava/lang/String;", 6047668923998658472};
 
 struct Credentials {
     std::string user;
@@ -64,7 +62,6 @@ std::string client_endpoint();
 std::string lookup_call(std::string_view name);
 std::string new_client_call(const ObjectId& server, const std::optional<Credentials>& credentials);
 std::string close_call(const ObjectId& connection);
-std::string default_domain_call(const ObjectId& connection);
 std::string domains_call(const ObjectId& connection);
 std::string query_mbeans_call(const ObjectId& connection, std::string_view pattern);
 std::string query_names_call(const ObjectId& connection, std::string_view pattern);

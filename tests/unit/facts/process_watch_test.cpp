@@ -33,7 +33,6 @@ TEST(ProcessSample, OfAStoppedProcessSaysSo) {
     ASSERT_TRUE(before);
     EXPECT_EQ(before->process.pid, child.pid());
     EXPECT_FALSE(before->stopped);
-    EXPECT_FALSE(before->looked_at_threads);
     child.stop();
     EXPECT_TRUE(sample_process(child.pid(), true)->stopped);
     ::kill(child.pid(), SIGCONT);
@@ -95,10 +94,8 @@ TEST(ProcessSample, FindsAThreadInDiskWait) {
 class ProcessWatchTest : public ::testing::Test {
   protected:
     ProcessWatch watch_;
-    ProcessSample sample_{.process = {.pid = 7, .start_ticks = 70},
-                          .cpu_ticks = 5,
-                          .looked_at_threads = true,
-                          .disk_waiters = {}};
+    ProcessSample sample_{
+        .process = {.pid = 7, .start_ticks = 70}, .cpu_ticks = 5, .disk_waiters = {}};
     SteadyTime now_{seconds{1000}};
 
     ProcessActivity after(milliseconds passed) {
@@ -162,7 +159,6 @@ TEST_F(ProcessWatchTest, WithoutALookAtTheThreadsTheirWaitsAreForgotten) {
     sample_.disk_waiters = {{10, 1}};
     after(seconds{0});
     auto blind = sample_;
-    blind.looked_at_threads = false;
     blind.disk_waiters = {};
     EXPECT_EQ(watch_.update(blind, now_ + seconds{1}).disk_wait, seconds{0});
     EXPECT_EQ(after(seconds{2}).disk_wait, seconds{0});

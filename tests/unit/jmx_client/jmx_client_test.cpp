@@ -132,9 +132,9 @@ void keeps_its_limits(net::io_context& io, JmxClient& client) {
     ASSERT_TRUE(readings->at(2).error);
     EXPECT_EQ(readings->at(2).error->code, "OVER_BUDGET");
     // And goes on.
-    EXPECT_TRUE(run(io, client.keep_alive(kLong)));
+    EXPECT_TRUE(run(io, client.domains(kLong)));
     run(io, client.close(kLong));
-    EXPECT_TRUE(run(io, client.keep_alive(kLong)));
+    EXPECT_TRUE(run(io, client.domains(kLong)));
 }
 
 void shows_beans(net::io_context& io, JmxClient& client) {

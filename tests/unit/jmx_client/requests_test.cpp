@@ -32,7 +32,7 @@ std::int64_t method_hash(std::string_view signature) {
 
 TEST(Methods, CarryTheHashOfTheirSignature) {
     for (const auto& method : {kNewClient, kClose, kQueryMBeans, kQueryNames, kGetMBeanInfo,
-                               kGetAttribute, kGetAttributes, kGetDomains, kGetDefaultDomain}) {
+                               kGetAttribute, kGetAttributes, kGetDomains}) {
         EXPECT_EQ(method.hash, method_hash(method.signature)) << method.signature;
     }
 }
@@ -91,8 +91,7 @@ TEST(Requests, AskForBeans) {
     EXPECT_THAT(to_hex(query_mbeans_call(some_object(), "a:*")), StartsWith(head(kQueryMBeans)));
 }
 
-TEST(Requests, KeepAliveAndClose) {
-    EXPECT_EQ(to_hex(default_domain_call(some_object())), head(kGetDefaultDomain) + "70");
+TEST(Requests, DomainsAndClose) {
     EXPECT_EQ(to_hex(domains_call(some_object())), head(kGetDomains) + "70");
     EXPECT_EQ(to_hex(close_call(some_object())), head(kClose));
 }
