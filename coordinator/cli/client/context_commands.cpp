@@ -11,6 +11,7 @@
 #include "coordinator/cli/client/contexts.hpp"
 #include "coordinator/cli/client/pod_command.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/table.hpp"
@@ -49,7 +50,8 @@ int report_added(const std::string& name, const char* platform, Terminal& termin
     return 0;
 }
 
-int run_context_add(const Reader& read, const ClusterChoice& /*choice*/, Terminal& terminal) {
+Result<int> run_context_add(const Reader& read, const ClusterChoice& /*choice*/,
+                            Terminal& terminal) {
     const auto& name = read.argument();
     const auto archive = read.text("archive").value_or("");
     if (archive.empty() == !read.flag("kubernetes")) {
@@ -60,34 +62,26 @@ int run_context_add(const Reader& read, const ClusterChoice& /*choice*/, Termina
                              {}});
     }
     if (!archive.empty()) {
-        const auto added = add_cluster_of(archive, name);
-        if (!added) {
-            return report_error(terminal, added.error());
-        }
+        TRY_VOID(add_cluster_of(archive, name));
         return report_added(name, "hosts", terminal);
     }
-    const auto contexts = own_contexts();
+    TRY(const auto contexts, own_contexts());
     const Context context{.name = name,
                           .release = read.text("release").value_or(name),
                           .name_space = read.text("namespace").value_or(""),
                           .kubectl = read.text("kubectl-context").value_or("")};
-    const auto added = contexts ? contexts->add(context) : std::unexpected(contexts.error());
-    if (!added) {
-        return report_error(terminal, added.error());
-    }
+    TRY_VOID(contexts.add(context));
     terminal.result()["release"] = context.release;
     terminal.result()["namespace"] = context.name_space;
     terminal.result()["kubectl_context"] = context.kubectl;
     return report_added(name, "kubernetes", terminal);
 }
 
-int run_context_list(const Reader& read, const ClusterChoice& /*choice*/, Terminal& terminal) {
-    const auto contexts = own_contexts();
-    const auto list = contexts ? contexts->list() : std::unexpected(contexts.error());
-    if (!list) {
-        return report_error(terminal, list.error());
-    }
-    terminal.write(render(*list, read.output(), terminal));
+Result<int> run_context_list(const Reader& read, const ClusterChoice& /*choice*/,
+                             Terminal& terminal) {
+    TRY(const auto contexts, own_contexts());
+    TRY(const auto list, contexts.list());
+    terminal.write(render(list, read.output(), terminal));
     const auto known = ClusterIndex(user_folders().value_or(UserFolders{}).data)
                            .list()
                            .value_or(std::vector<IndexEntry>());
@@ -146,10 +140,9 @@ Result<void> export_context(const std::string& file, const ClusterChoice& choice
                                  operator_files_in(std::move(files)));
 }
 
-int run_context_export(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    if (const auto written = export_context(read.argument(), choice); !written) {
-        return report_error(terminal, written.error());
-    }
+Result<int> run_context_export(const Reader& read, const ClusterChoice& choice,
+                               Terminal& terminal) {
+    TRY_VOID(export_context(read.argument(), choice));
     terminal.result()["file"] = read.argument();
     terminal.write(
         fmt::format("wrote {}, which gives full control of the cluster; import it on another "
@@ -161,7 +154,7 @@ int run_context_export(const Reader& read, const ClusterChoice& choice, Terminal
 CommandSpec context_export_spec() {
     return {
         .path = "context export",
-        .run = run_context_export,
+        .run = reporting<run_context_export>,
         .summary = "Write an operator bundle for another workstation",
         .text =
             "For a cluster on several hosts. The bundle has this workstation's operator key and "
@@ -177,7 +170,7 @@ CommandSpec context_export_spec() {
 CommandSpec context_add_spec() {
     return {
         .path = "context add",
-        .run = run_context_add,
+        .run = reporting<run_context_add>,
         .summary = "Register a remote cluster under a local name",
         .text =
             "Afterward, `ballast COMMAND --name NAME` runs against that cluster.\nFor a cluster in "
@@ -219,7 +212,7 @@ CommandSpec context_add_spec() {
 
 CommandSpec context_list_spec() {
     return {.path = "context list",
-            .run = run_context_list,
+            .run = reporting<run_context_list>,
             .summary = "List the registered remote clusters",
             .text =
                 "Lists the contexts that were added with --kubernetes. The table also names the "

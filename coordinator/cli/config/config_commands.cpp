@@ -8,8 +8,8 @@
 #include "coordinator/cli/config/document_check.hpp"
 #include "coordinator/cli/config/render_files.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/output/answer.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 
 namespace ballast::cli {
@@ -86,58 +86,51 @@ Json::Value to_answer(const std::vector<RenderedNode>& nodes) {
     return json_object({{"nodes", std::move(list)}});
 }
 
-int run_config_validate(const Reader& read, const ClusterChoice& /*choice*/, Terminal& terminal) {
-    auto checked = check_document(read.argument());
-    if (!checked) {
-        return report_error(terminal, checked.error());
-    }
+Result<int> run_config_validate(const Reader& read, const ClusterChoice& /*choice*/,
+                                Terminal& terminal) {
+    TRY(auto checked, check_document(read.argument()));
     bool is_complete = true;
-    if (checked->document) {
-        checked->problems = checked->refused_declarations;
-        if (const auto looked = check_metrics_files(*checked); !looked) {
+    if (checked.document) {
+        checked.problems = checked.refused_declarations;
+        if (const auto looked = check_metrics_files(checked); !looked) {
             is_complete = false;
-            checked->warnings.push_back({.file = checked->file,
-                                         .key = "metrics",
-                                         .message = "the metrics rule files were not checked",
-                                         .hint = looked.error().message});
+            checked.warnings.push_back({.file = checked.file,
+                                        .key = "metrics",
+                                        .message = "the metrics rule files were not checked",
+                                        .hint = looked.error().message});
         }
-        if (const auto jars = plugin_jars(checked->document->kafka.plugins); !jars) {
-            checked->warnings.push_back({.file = checked->file,
-                                         .key = "kafka.plugins",
-                                         .message = "brokers would fail to start on this host",
-                                         .hint = jars.error().message});
+        if (const auto jars = plugin_jars(checked.document->kafka.plugins); !jars) {
+            checked.warnings.push_back({.file = checked.file,
+                                        .key = "kafka.plugins",
+                                        .message = "brokers would fail to start on this host",
+                                        .hint = jars.error().message});
         }
     }
-    const bool valid = checked->problems.empty();
+    const bool valid = checked.problems.empty();
     const int code = !valid ? kExitNo : is_complete ? kExitDone : kExitUnreachable;
     if (read.output() != OutputFormat::text) {
-        terminal.write(structured_text(validation(*checked), read.output()));
+        terminal.write(structured_text(validation(checked), read.output()));
         return code;
     }
-    print_findings(terminal, *checked);
+    print_findings(terminal, checked);
     if (code == kExitDone) {
-        terminal.write(summary(checked->file, *checked->document));
+        terminal.write(summary(checked.file, *checked.document));
     }
     return code;
 }
 
-int run_config_render(const Reader& read, const ClusterChoice& /*choice*/, Terminal& terminal) {
-    const auto checked = check_document(read.argument());
-    if (!checked) {
-        return report_error(terminal, checked.error());
-    }
-    print_findings(terminal, *checked);
-    if (!checked->problems.empty()) {
+Result<int> run_config_render(const Reader& read, const ClusterChoice& /*choice*/,
+                              Terminal& terminal) {
+    TRY(const auto checked, check_document(read.argument()));
+    print_findings(terminal, checked);
+    if (!checked.problems.empty()) {
         return 1;
     }
-    const auto nodes = render_files(*checked->document, read.text("node").value_or(""));
-    if (!nodes) {
-        return report_error(terminal, nodes.error());
-    }
+    TRY(const auto nodes, render_files(*checked.document, read.text("node").value_or("")));
     if (read.output() == OutputFormat::text) {
-        print_files(terminal, *nodes);
+        print_files(terminal, nodes);
     } else {
-        terminal.write(structured_text(to_answer(*nodes), read.output()));
+        terminal.write(structured_text(to_answer(nodes), read.output()));
     }
     return 0;
 }
@@ -152,7 +145,7 @@ OptionSpec document_file() {
 
 CommandSpec config_validate_spec() {
     return {.path = "config validate",
-            .run = run_config_validate,
+            .run = reporting<run_config_validate>,
             .summary = "Check a cluster configuration for errors",
             .text =
                 "Prints each problem as file:line:column: key: message, with a suggested "
@@ -171,7 +164,7 @@ CommandSpec config_validate_spec() {
 
 CommandSpec config_render_spec() {
     return {.path = "config render",
-            .run = run_config_render,
+            .run = reporting<run_config_render>,
             .summary = "Show the files that each node would get",
             .text =
                 "Prints the files that Ballast generates from a cluster configuration, such as "

@@ -11,6 +11,7 @@
 #include "common/base/utf8.hpp"
 #include "common/document/document.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/host/client/document_file.hpp"
@@ -68,18 +69,15 @@ void print_list(Terminal& terminal, std::string_view title, const std::vector<st
     }
 }
 
-int run_config_import(const Reader& read, const ClusterChoice& /*choice*/, Terminal& terminal) {
+Result<int> run_config_import(const Reader& read, const ClusterChoice& /*choice*/,
+                              Terminal& terminal) {
     ImportedFiles files;
     files.declarations.chosen_cluster = read.text("strimzi-cluster").value_or("");
     files.declarations.wants_values = read.flag("helm-values");
     for (const auto& file : read.all_arguments()) {
-        if (const auto added = import_file(file, files); !added) {
-            return report_error(terminal, added.error());
-        }
+        TRY_VOID(import_file(file, files));
     }
-    if (const auto one = check_one_cluster(files.declarations); !one) {
-        return report_error(terminal, one.error());
-    }
+    TRY_VOID(check_one_cluster(files.declarations));
     const bool has_cluster = !files.properties.empty();
     if (has_cluster && files.declarations.wants_values) {
         return report_error(terminal, {ErrorKind::invalid,
@@ -143,7 +141,7 @@ int run_config_import(const Reader& read, const ClusterChoice& /*choice*/, Termi
 CommandSpec config_import_spec() {
     return {
         .path = "config import",
-        .run = run_config_import,
+        .run = reporting<run_config_import>,
         .summary = "Convert Kafka, Strimzi or Bitnami files to YAML",
         .text =
             "Prints a cluster configuration with the same KRaft or ZooKeeper mode, listeners, "

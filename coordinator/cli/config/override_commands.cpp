@@ -4,8 +4,8 @@
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/config/declaration_apply.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/output/answer.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
@@ -13,16 +13,13 @@
 namespace ballast::cli {
 namespace {
 
-int run_override_list(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto answer = call_admin(choice, {.path = "/v1/overrides"});
-    if (!answer) {
-        return report_error(terminal, answer.error());
-    }
+Result<int> run_override_list(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    TRY(const auto answer, call_admin(choice, {.path = "/v1/overrides"}));
     if (read.output() != OutputFormat::table) {
-        terminal.write(structured_text(*answer, read.output()));
+        terminal.write(structured_text(answer, read.output()));
         return kExitDone;
     }
-    const auto& overrides = (*answer)["overrides"];
+    const auto& overrides = answer["overrides"];
     Table table({{"NAME"}, {"OVERRIDE"}});
     for (const auto& entry : overrides) {
         table.add({{entry["name"].asString()}, {entry["description"].asString()}});
@@ -32,21 +29,18 @@ int run_override_list(const Reader& read, const ClusterChoice& choice, Terminal&
     return kExitDone;
 }
 
-int run_override_drop(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_override_drop(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     AdminCall call{.method = "POST", .path = "/v1/overrides/drop"};
     call.body["names"] = text_array(read.all_arguments());
-    const auto report = call_admin(choice, call);
-    if (!report) {
-        return report_error(terminal, report.error());
-    }
+    TRY(const auto report, call_admin(choice, call));
     for (const auto& name : read.all_arguments()) {
         terminal.write("dropped the override " + printable(name) + "\n");
     }
     terminal.result()["dropped"] = call.body["names"];
-    terminal.result()["declarations"] = *report;
-    terminal.write(declaration_lines(*report, false));
-    if (const int code = report_refusals(*report, terminal);
-        code != kExitDone || (*report)["waiting"].empty()) {
+    terminal.result()["declarations"] = report;
+    terminal.write(declaration_lines(report, false));
+    if (const int code = report_refusals(report, terminal);
+        code != kExitDone || report["waiting"].empty()) {
         return code;
     }
     print_problem(terminal, "the overrides are dropped, but some declarations are not applied yet");
@@ -58,7 +52,7 @@ int run_override_drop(const Reader& read, const ClusterChoice& choice, Terminal&
 std::vector<CommandSpec> override_rows() {
     return {
         {.path = "overrides list",
-         .run = run_override_list,
+         .run = reporting<run_override_list>,
          .summary = "List the changes that override declarations",
          .text =
              "If you change a declared value with a command, the API or the dashboard, the "
@@ -67,7 +61,7 @@ std::vector<CommandSpec> override_rows() {
          .examples = {{"ballast overrides list", "List all overrides"}},
          .exit_codes = {{0, "the result was printed"}, {3, kNoCoordinator}}},
         {.path = "overrides drop",
-         .run = run_override_drop,
+         .run = reporting<run_override_drop>,
          .summary = "Return to the declared values",
          .text = "The declared values apply again at once, including a revoked ACL or the password "
                  "in a passwordFile. A value that could lose records is only reported, with the "

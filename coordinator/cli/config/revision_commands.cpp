@@ -7,7 +7,7 @@
 #include "common/document/secrets.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/output/errors.hpp"
+#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
 #include "coordinator/plan/revision_text.hpp"
@@ -96,29 +96,23 @@ int run_revisions(const Reader& read, const ClusterChoice& choice, Terminal& ter
     return print_or_report(answer, read.output(), list_page, terminal);
 }
 
-int run_revisions_show(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_revisions_show(const Reader& read, const ClusterChoice& choice,
+                               Terminal& terminal) {
     const auto numbers = revision_numbers(read);
-    const auto coordinator = coordinator_of(choice);
-    auto answer = !coordinator      ? std::unexpected(coordinator.error())
-                  : numbers.empty() ? get_current_revision(*coordinator)
-                                    : get_revision(*coordinator, numbers.front());
-    if (!answer) {
-        return report_error(terminal, answer.error());
-    }
-    hide_secrets_on_screen(*answer, terminal);
-    print(*answer, read.output(), text_page, terminal);
+    TRY(const auto coordinator, coordinator_of(choice));
+    TRY(auto answer, numbers.empty() ? get_current_revision(coordinator)
+                                     : get_revision(coordinator, numbers.front()));
+    hide_secrets_on_screen(answer, terminal);
+    print(answer, read.output(), text_page, terminal);
     return kExitDone;
 }
 
-int run_revisions_diff(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto coordinator = coordinator_of(choice);
-    const auto answer = coordinator ? compare(*coordinator, revision_numbers(read))
-                                    : std::unexpected(coordinator.error());
-    if (!answer) {
-        return report_error(terminal, answer.error());
-    }
-    print(*answer, read.output(), differences_page, terminal);
-    return (*answer)["differences"].empty() ? kExitDone : kExitNo;
+Result<int> run_revisions_diff(const Reader& read, const ClusterChoice& choice,
+                               Terminal& terminal) {
+    TRY(const auto coordinator, coordinator_of(choice));
+    TRY(const auto answer, compare(coordinator, revision_numbers(read)));
+    print(answer, read.output(), differences_page, terminal);
+    return answer["differences"].empty() ? kExitDone : kExitNo;
 }
 
 ArgumentSpec revision_argument(std::string_view help, bool required) {
@@ -145,7 +139,7 @@ CommandSpec revisions_spec() {
 
 CommandSpec revisions_show_spec() {
     return {.path = "revisions show",
-            .run = run_revisions_show,
+            .run = reporting<run_revisions_show>,
             .summary = "Print the current or an earlier configuration",
             .text =
                 "Prints a configuration that you can edit and pass to `ballast apply`. Secrets are "
@@ -165,7 +159,7 @@ CommandSpec revisions_show_spec() {
 CommandSpec revisions_diff_spec() {
     return {
         .path = "revisions diff",
-        .run = run_revisions_diff,
+        .run = reporting<run_revisions_diff>,
         .summary = "Show the differences between two revisions",
         .text = "Prints each key that differs, with its old and its new value.",
         .arguments = {revision_argument("The older revision", true),

@@ -7,6 +7,7 @@
 #include "coordinator/cli/config/apply_command.hpp"
 #include "coordinator/cli/config/feature_command.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/operations/operation_exit_codes.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
@@ -52,18 +53,16 @@ int run_upgrade(const Reader& read, const ClusterChoice& choice, Terminal& termi
                               terminal);
 }
 
-int run_upgrade_finalize(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_upgrade_finalize(const Reader& read, const ClusterChoice& choice,
+                                 Terminal& terminal) {
     const FinalizeOptions options{.dry_run = read.flag("dry-run"),
                                   .eligible_leaders = read.flag("eligible-leaders"),
                                   .reason = read.text("reason").value_or(""),
                                   .yes = read.flag("yes"),
                                   .waiting = read_waiting(read).by_default()};
     start_operation_result(options.dry_run, terminal);
-    const auto present = document_in_force(choice);
-    if (!present) {
-        return report_error(terminal, present.error());
-    }
-    if (!has_zookeeper(*present)) {
+    TRY(const auto present, document_in_force(choice));
+    if (!has_zookeeper(present)) {
         return finalize_features(options, choice, terminal);
     }
     if (options.eligible_leaders) {
@@ -72,24 +71,20 @@ int run_upgrade_finalize(const Reader& read, const ClusterChoice& choice, Termin
                        "--eligible-leaders requires KRaft mode, and this cluster uses ZooKeeper",
                        {}});
     }
-    const auto version = document::minor_version(present->kafka.version);
-    if (!options.dry_run && document::protocol_version(*present) != version) {
-        if (const auto confirmed = confirm_irreversible(kNoDowngrade, options.yes, terminal);
-            !confirmed) {
-            return report_error(terminal, confirmed.error());
-        }
+    const auto version = document::minor_version(present.kafka.version);
+    if (!options.dry_run && document::protocol_version(present) != version) {
+        TRY_VOID(confirm_irreversible(kNoDowngrade, options.yes, terminal));
     }
     return apply_upgrade_step(fmt::format("kafka.config.{}={}", document::kProtocolKey, version),
                               read, choice, terminal, kUpgradeIsFinal);
 }
 
-int run_upgrade_revert(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_upgrade_revert(const Reader& read, const ClusterChoice& choice,
+                               Terminal& terminal) {
     start_operation_result(read.flag("dry-run"), terminal);
-    const auto coordinator = coordinator_of(choice);
-    const auto version =
-        coordinator ? version_before(*coordinator) : std::unexpected(coordinator.error());
-    return version ? apply_upgrade_step("kafka.version=" + *version, read, choice, terminal)
-                   : report_error(terminal, version.error());
+    TRY(const auto coordinator, coordinator_of(choice));
+    TRY(const auto version, version_before(coordinator));
+    return apply_upgrade_step("kafka.version=" + version, read, choice, terminal);
 }
 
 constexpr OperationSpec kUpgradeOperation{.plans = true, .restarts = true};
@@ -140,7 +135,7 @@ CommandSpec upgrade_finalize_spec() {
     codes.front() = {0, "the upgrade is finalized; if the command does not wait, that has started"};
     return {
         .path = "upgrade finalize",
-        .run = run_upgrade_finalize,
+        .run = reporting<run_upgrade_finalize>,
         .summary = "Finalize an upgrade; this cannot be undone",
         .text =
             "In KRaft mode, raises metadata.version and the other feature levels one at a time, "
@@ -158,7 +153,7 @@ CommandSpec upgrade_finalize_spec() {
 
 CommandSpec upgrade_revert_spec() {
     return {.path = "upgrade revert",
-            .run = run_upgrade_revert,
+            .run = reporting<run_upgrade_revert>,
             .summary = "Downgrade to the previous Kafka version",
             .text =
                 "Performs a rolling downgrade with the same safety checks as an upgrade. The rest "

@@ -10,8 +10,8 @@
 #include "coordinator/admin/tokens/named_tokens.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/existing/connection_options.hpp"
+#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/host/client/coordinator_client.hpp"
 #include "coordinator/host/client/interrupt_wait.hpp"
@@ -140,25 +140,21 @@ Result<ClusterFolder> attach(const Reader& read, const ClusterChoice& choice) {
     return std::unexpected(system_error("cannot run " + program.string(), errno));
 }
 
-int run_attach(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_attach(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     forbid_core_dumps();
-    const auto folder = attach(read, choice);
-    const auto attachment =
-        folder ? coordinator::read_attachment(*folder) : std::unexpected(folder.error());
-    if (!attachment) {
-        return report_error(terminal, attachment.error());
-    }
+    TRY(const auto folder, attach(read, choice));
+    TRY(const auto attachment, coordinator::read_attachment(folder));
     InterruptWait interrupts;
     std::string verdict = "UNKNOWN";
     for (int tries = 0;
          tries < 20 && verdict == "UNKNOWN" && !interrupts.wait(std::chrono::milliseconds{250});
          ++tries) {
-        verdict = ask({.dir = folder->root}, {.target = "/v1/health?catch_up=true"})
+        verdict = ask({.dir = folder.root}, {.target = "/v1/health?catch_up=true"})
                       .value_or(Json::Value())
                       .get("verdict", verdict)
                       .asString();
     }
-    const auto& connection = attachment->connection;
+    const auto& connection = attachment.connection;
     terminal.result()["cluster_id"] = connection.cluster_id;
     terminal.result()["allow_changes"] = connection.allows_changes;
     terminal.result()["verdict"] = verdict;
@@ -236,12 +232,9 @@ Result<void> detach(const ClusterChoice& choice, bool is_forced) {
     return ClusterIndex(folders.data).remove(folder.root);
 }
 
-int run_detach(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_detach(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     forbid_core_dumps();
-    if (const auto done = detach({.name = read.argument(), .dir = choice.dir}, read.flag("force"));
-        !done) {
-        return report_error(terminal, done.error());
-    }
+    TRY_VOID(detach({.name = read.argument(), .dir = choice.dir}, read.flag("force")));
     terminal.write(read.argument() + " is detached; its brokers keep running\n");
     return kExitDone;
 }
@@ -253,7 +246,7 @@ std::vector<CommandSpec> attach_rows() {
                             .help = "The name by which other commands select the cluster"};
     return {
         {.path = "attach",
-         .run = run_attach,
+         .run = reporting<run_attach>,
          .summary = "Operate a Kafka cluster that Ballast did not create",
          .text = "Starts a coordinator on this host that connects to the brokers as a client. "
                  "Nothing is installed on them. These commands then work: health, status, top, "
@@ -286,7 +279,7 @@ std::vector<CommandSpec> attach_rows() {
                         {4, "the name or directory is in use"}},
          .ignores_context = true},
         {.path = "detach",
-         .run = run_detach,
+         .run = reporting<run_detach>,
          .summary = "Stop operating an attached cluster",
          .text = "Stops the coordinator, deletes its journal, and deletes the canary topic if it "
                  "created one. The brokers are not touched. The command is refused until "

@@ -12,6 +12,7 @@
 #include "common/base/units.hpp"
 #include "coordinator/admin/groups/group_json.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/groups/group_output.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/errors.hpp"
@@ -57,31 +58,26 @@ Result<Json::Value> keep_stalled(Json::Value list) {
     return list;
 }
 
-int run_group_list(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_group_list(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     auto call = call_with_lag_filter("/v1/groups", read);
     if (const auto states = read.texts("state"); !states.empty()) {
         call.query["state"] = join(states, ",");
     }
-    auto list = call_all_pages(choice, call, {"groups"});
-    if (list && read.flag("stalled")) {
-        list = keep_stalled(*std::move(list));
+    TRY(auto list, call_all_pages(choice, call, {"groups"}));
+    if (read.flag("stalled")) {
+        TRY(list, keep_stalled(std::move(list)));
     }
-    if (!list) {
-        return report_error(terminal, list.error());
-    }
-    terminal.write(render_groups(*list, read.output(), terminal));
-    return report_gaps(terminal, *list);
+    terminal.write(render_groups(list, read.output(), terminal));
+    return report_gaps(terminal, list);
 }
 
-int run_group_describe(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_group_describe(const Reader& read, const ClusterChoice& choice,
+                               Terminal& terminal) {
     auto call = call_with_lag_filter("/v1/group", read);
     call.query["group"] = read.argument();
-    const auto group = call_all_pages(choice, call, {"partitions"});
-    if (!group) {
-        return report_error(terminal, group.error());
-    }
-    terminal.write(render_group(*group, !read.integer("lag-above"), read.output(), terminal));
-    return report_gaps(terminal, *group);
+    TRY(const auto group, call_all_pages(choice, call, {"partitions"}));
+    terminal.write(render_group(group, !read.integer("lag-above"), read.output(), terminal));
+    return report_gaps(terminal, group);
 }
 
 // The members that the plan and the reset share.
@@ -123,77 +119,66 @@ std::string reset_costs(const Json::Value& reset, bool is_dry_run) {
     return costs.empty() ? "" : ": " + costs;
 }
 
-int run_group_reset(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_group_reset(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto& name = read.argument();
     const bool is_dry_run = read.flag("dry-run");
-    auto reset = call_admin(
-        choice,
-        {.method = "POST", .path = "/v1/plan/group/reset", .body = reset_plan_request(read)});
-    if (!reset) {
-        return report_error(terminal, reset.error());
-    }
+    TRY(auto reset, call_admin(choice, {.method = "POST",
+                                        .path = "/v1/plan/group/reset",
+                                        .body = reset_plan_request(read)}));
     const bool for_people = read.output() == OutputFormat::table;
     if (for_people) {
-        terminal.write(render_moves(*reset, read.output(), terminal));
+        terminal.write(render_moves(reset, read.output(), terminal));
     }
-    print_each_warning(terminal, (*reset)["warnings"]);
+    print_each_warning(terminal, reset["warnings"]);
     if (!is_dry_run) {
         const auto question = fmt::format("This resets the offsets of the group {}{}.",
-                                          printable(name), reset_costs(*reset, false));
+                                          printable(name), reset_costs(reset, false));
         if (!read.flag("yes") && !terminal.confirm(question, name)) {
             return report_unconfirmed(terminal, "reset");
         }
         AdminCall commit{.method = "POST", .path = "/v1/group/reset", .body = reset_request(read)};
-        commit.body["partitions"] = (*reset)["partitions"];
-        reset = call_admin(choice, commit);
-        if (!reset) {
-            return report_error(terminal, reset.error());
-        }
+        commit.body["partitions"] = reset["partitions"];
+        TRY(reset, call_admin(choice, commit));
     }
     terminal.write(for_people ? fmt::format("group {} {}{}\n", printable(name),
                                             is_dry_run ? "would be reset" : "reset",
-                                            reset_costs(*reset, is_dry_run))
-                              : render_moves(*reset, read.output(), terminal));
+                                            reset_costs(reset, is_dry_run))
+                              : render_moves(reset, read.output(), terminal));
     return kExitDone;
 }
 
-int run_group_delete(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_group_delete(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto& name = read.argument();
     const bool is_dry_run = read.flag("dry-run");
     AdminCall check{.method = "POST", .path = "/v1/plan/group/delete"};
     check.body["group"] = name;
-    auto deletion = call_admin(choice, check);
-    if (deletion && !is_dry_run) {
-        const auto question = fmt::format(
-            "This deletes the group {} and its committed offsets in {}.", printable(name),
-            counted((*deletion)["partition_count"].asInt(), "partition"));
+    TRY(auto deletion, call_admin(choice, check));
+    if (!is_dry_run) {
+        const auto question =
+            fmt::format("This deletes the group {} and its committed offsets in {}.",
+                        printable(name), counted(deletion["partition_count"].asInt(), "partition"));
         if (!read.flag("yes") && !terminal.confirm(question, name)) {
             return report_unconfirmed(terminal, "deleted");
         }
-        deletion = call_admin(choice, {.method = "DELETE",
-                                       .path = "/v1/group",
-                                       .query = {{"group", name}, {"confirm", name}}});
-    }
-    if (!deletion) {
-        return report_error(terminal, deletion.error());
+        TRY(deletion, call_admin(choice, {.method = "DELETE",
+                                          .path = "/v1/group",
+                                          .query = {{"group", name}, {"confirm", name}}}));
     }
     terminal.write(
         is_structured(read.output())
-            ? structured_text(pick_members(*deletion, {"group", "deleted"}), read.output())
+            ? structured_text(pick_members(deletion, {"group", "deleted"}), read.output())
             : fmt::format("group {} {}\n", printable(name),
                           is_dry_run ? "would be deleted" : "deleted"));
     return kExitDone;
 }
 
-int run_group_settings(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto answer =
-        call_admin(choice, {.path = "/v1/group/settings", .query = {{"group", read.argument()}}});
-    if (!answer) {
-        return report_error(terminal, answer.error());
-    }
-    const auto& settings = (*answer)["settings"];
+Result<int> run_group_settings(const Reader& read, const ClusterChoice& choice,
+                               Terminal& terminal) {
+    TRY(const auto answer,
+        call_admin(choice, {.path = "/v1/group/settings", .query = {{"group", read.argument()}}}));
+    const auto& settings = answer["settings"];
     if (is_structured(read.output())) {
-        auto members = pick_members(*answer, {"group"});
+        auto members = pick_members(answer, {"group"});
         members["settings"] = pick_from_each(settings, {"name", "value", "source"});
         terminal.write(structured_text(members, read.output()));
         return kExitDone;
@@ -229,7 +214,7 @@ OptionSpec lag_above(std::string_view help) {
 CommandSpec group_list_spec() {
     return {
         .path = "group list",
-        .run = run_group_list,
+        .run = reporting<run_group_list>,
         .summary = "List consumer groups and their lag",
         .text =
             "LAG is the consumer lag: the number of records past the group's committed offsets, "
@@ -257,7 +242,7 @@ CommandSpec group_list_spec() {
 
 CommandSpec group_describe_spec() {
     return {.path = "group describe",
-            .run = run_group_describe,
+            .run = reporting<run_group_describe>,
             .summary = "Show a consumer group's members, offsets and lag",
             .text =
                 "The table has a row for each partition of the topics that the group reads or has "
@@ -281,7 +266,7 @@ constexpr std::string_view kWhere = "the target offset";
 CommandSpec group_reset_spec() {
     return {
         .path = "group reset",
-        .run = run_group_reset,
+        .run = reporting<run_group_reset>,
         .summary = "Reset the offsets of a consumer group",
         .text =
             "The command shows the current and the new offset of each partition and asks for "
@@ -341,7 +326,7 @@ CommandSpec group_reset_spec() {
 
 CommandSpec group_delete_spec() {
     return {.path = "group delete",
-            .run = run_group_delete,
+            .run = reporting<run_group_delete>,
             .summary = "Delete a consumer group and its offsets",
             .text =
                 "The command is refused while the group has active members. Consumers that join "
@@ -359,7 +344,7 @@ CommandSpec group_delete_spec() {
 
 CommandSpec group_settings_spec() {
     return {.path = "group settings",
-            .run = run_group_settings,
+            .run = reporting<run_group_settings>,
             .summary = "Show the settings of a group",
             .text = "The list has every group setting that the brokers know. It needs Kafka 4.",
             .arguments = {{.value = value(ValueKind::group, "GROUP"), .help = "Name of the group"}},

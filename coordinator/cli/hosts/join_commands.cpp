@@ -5,6 +5,7 @@
 #include "common/cluster/limits.hpp"
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/host/client/document_file.hpp"
@@ -26,7 +27,8 @@ std::string join_command(const Json::Value& token) {
         token.isMember("address") ? " --address " + token["address"].asString() : "");
 }
 
-int run_join_token_create(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_join_token_create(const Reader& read, const ClusterChoice& choice,
+                                  Terminal& terminal) {
     Json::Value body;
     body["ttl_seconds"] =
         Json::Int64{std::chrono::duration_cast<std::chrono::seconds>(read.duration("ttl")).count()};
@@ -36,28 +38,21 @@ int run_join_token_create(const Reader& read, const ClusterChoice& choice, Termi
     if (read.flag("reusable")) {
         body["reusable"] = true;
     }
-    const auto made =
-        call_admin(choice, {.method = "POST", .path = "/v1/join-tokens", .body = body});
-    if (!made) {
-        return report_error(terminal, made.error());
-    }
-    terminal.result() = *made;
-    terminal.write(
-        fmt::format("Run this command on {} host before {}. On a new host, add --user, --address "
-                    "and --rack as needed:\n\n  {}\n",
-                    read.flag("reusable") ? "each" : "one", (*made)["expires"].asString(),
-                    join_command(*made)));
+    TRY(const auto made,
+        call_admin(choice, {.method = "POST", .path = "/v1/join-tokens", .body = body}));
+    terminal.result() = made;
+    terminal.write(fmt::format(
+        "Run this command on {} host before {}. On a new host, add --user, --address "
+        "and --rack as needed:\n\n  {}\n",
+        read.flag("reusable") ? "each" : "one", made["expires"].asString(), join_command(made)));
     return kExitDone;
 }
 
-int run_join_token_revoke(const Reader& /*read*/, const ClusterChoice& choice, Terminal& terminal) {
-    const auto revoked = call_admin(choice, {.method = "DELETE", .path = "/v1/join-tokens"});
-    if (!revoked) {
-        return report_error(terminal, revoked.error());
-    }
-    terminal.result() = *revoked;
-    terminal.write(
-        fmt::format("revoked {}\n", counted((*revoked)["revoked"].asInt(), "join token")));
+Result<int> run_join_token_revoke(const Reader& /*read*/, const ClusterChoice& choice,
+                                  Terminal& terminal) {
+    TRY(const auto revoked, call_admin(choice, {.method = "DELETE", .path = "/v1/join-tokens"}));
+    terminal.result() = revoked;
+    terminal.write(fmt::format("revoked {}\n", counted(revoked["revoked"].asInt(), "join token")));
     return kExitDone;
 }
 
@@ -101,25 +96,16 @@ void report_joined(const JoinOutcome& joined, Terminal& terminal) {
     }
 }
 
-int run_join(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_join(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto file = read.text("token-file");
-    const auto token = !file          ? Result<std::string>(read.text("token").value_or(""))
-                       : *file == "-" ? read_file("/dev/stdin", kLargestTokenFile)
-                                      : read_file(*file, kLargestTokenFile);
-    if (!token) {
-        return report_error(terminal, token.error());
-    }
-    auto options = read_host_options(read, choice);
-    if (!options) {
-        return report_error(terminal, options.error());
-    }
-    options->url = read.argument();
-    options->token = *token;
-    const auto joined = join_cluster(*options);
-    if (!joined) {
-        return report_error(terminal, joined.error());
-    }
-    report_joined(*joined, terminal);
+    TRY(const auto token, !file
+                              ? Result<std::string>(read.text("token").value_or(""))
+                              : read_file(*file == "-" ? "/dev/stdin" : *file, kLargestTokenFile));
+    TRY(auto options, read_host_options(read, choice));
+    options.url = read.argument();
+    options.token = token;
+    TRY(const auto joined, join_cluster(options));
+    report_joined(joined, terminal);
     return kExitDone;
 }
 
@@ -226,7 +212,7 @@ CommandSpec init_spec() {
 CommandSpec join_spec() {
     return {
         .path = "join",
-        .run = run_join,
+        .run = reporting<run_join>,
         .summary = "Join this host to a multi-host cluster",
         .text =
             "Checks the coordinator against the CA fingerprint in the token, and this host's name "
@@ -263,7 +249,7 @@ CommandSpec join_spec() {
 
 CommandSpec join_token_spec() {
     return {.path = "join-token create",
-            .run = run_join_token_create,
+            .run = reporting<run_join_token_create>,
             .summary = "Create a token with which hosts can join",
             .text =
                 "Prints the `ballast join` command to run on the host. The token works once unless "
@@ -300,7 +286,7 @@ std::vector<CommandSpec> join_rows() {
             join_spec(),
             join_token_spec(),
             {.path = "join-token revoke",
-             .run = run_join_token_revoke,
+             .run = reporting<run_join_token_revoke>,
              .summary = "Revoke all join tokens",
              .text = "Hosts that have already joined are not affected.",
              .options = {result_output()},

@@ -9,6 +9,7 @@
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/config/confirm_change.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/install/prepared_archives.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
@@ -94,7 +95,7 @@ void report_bundles(const PreparedMachines& made, Terminal& terminal) {
     }
 }
 
-int run_nodes_prepare(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_nodes_prepare(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto confirm = [&](const coordinator::DocumentChange& change) -> Result<void> {
         const auto confirmed = confirm_change(change.may_lose(), change.is_less_secure(),
                                               read_confirm_flags(read), terminal);
@@ -105,21 +106,18 @@ int run_nodes_prepare(const Reader& read, const ClusterChoice& choice, Terminal&
         return std::unexpected(risk ? confirmed.error()
                                     : in_context(confirmed.error(), risk.error().message));
     };
-    const auto made = prepare_machines({.document = read.all_arguments().at(0),
-                                        .hosts = read.all_arguments().at(1),
-                                        .output = read.text("output").value_or(""),
-                                        .name = choice.name,
-                                        .dir = choice.dir,
-                                        .check_empty = release_brokers,
-                                        .in_force = ask_in_force,
-                                        .confirm = confirm,
-                                        .generation = read.integer("generation").value_or(0),
-                                        .changed_members = ask_changed_members,
-                                        .fetches_ca_key = read.flag("fetch-ca-key")});
-    if (!made) {
-        return report_error(terminal, made.error());
-    }
-    report_bundles(*made, terminal);
+    TRY(const auto made, prepare_machines({.document = read.all_arguments().at(0),
+                                           .hosts = read.all_arguments().at(1),
+                                           .output = read.text("output").value_or(""),
+                                           .name = choice.name,
+                                           .dir = choice.dir,
+                                           .check_empty = release_brokers,
+                                           .in_force = ask_in_force,
+                                           .confirm = confirm,
+                                           .generation = read.integer("generation").value_or(0),
+                                           .changed_members = ask_changed_members,
+                                           .fetches_ca_key = read.flag("fetch-ca-key")}));
+    report_bundles(made, terminal);
     terminal.write(fmt::format(
         "\nOn each host, install its bundle:  sudo ballast node install ARCHIVE --user USER\nThen "
         "check from here:  "
@@ -128,35 +126,30 @@ int run_nodes_prepare(const Reader& read, const ClusterChoice& choice, Terminal&
         "in docs/install-hosts.md. Kafka and ZooKeeper traffic is plaintext unless you configure "
         "TLS, so restrict access to that network.\nHosts that have joined need no more bundles; "
         "see docs/host-bundles.md.\n",
-        made->layout.cluster.cluster, made->archives.back().filename().string()));
+        made.layout.cluster.cluster, made.archives.back().filename().string()));
     return 0;
 }
 
-int run_coordinator_move(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto folder = find_cluster(choice.name, choice.dir);
-    if (!folder) {
-        return report_error(terminal, folder.error());
+Result<int> run_coordinator_move(const Reader& read, const ClusterChoice& choice,
+                                 Terminal& terminal) {
+    TRY(const auto folder, find_cluster(choice.name, choice.dir));
+    if (!is_on_machines(folder)) {
+        return report_error(
+            terminal,
+            {ErrorKind::refused,
+             folder.root.string() + " is a single-host cluster, so its coordinator cannot be moved",
+             {}});
     }
-    if (!is_on_machines(*folder)) {
-        return report_error(terminal,
-                            {ErrorKind::refused,
-                             folder->root.string() +
-                                 " is a single-host cluster, so its coordinator cannot be moved",
-                             {}});
-    }
-    const auto made = prepare_machines({.document = {},
-                                        .hosts = read.all_arguments().at(1),
-                                        .output = read.text("output").value_or(""),
-                                        .name = {},
-                                        .dir = folder->root,
-                                        .coordinator = read.argument(),
-                                        .without_journal = read.flag("without-journal"),
-                                        .in_force = ask_in_force,
-                                        .changed_members = ask_changed_members});
-    if (!made) {
-        return report_error(terminal, made.error());
-    }
-    report_bundles(*made, terminal);
+    TRY(const auto made, prepare_machines({.document = {},
+                                           .hosts = read.all_arguments().at(1),
+                                           .output = read.text("output").value_or(""),
+                                           .name = {},
+                                           .dir = folder.root,
+                                           .coordinator = read.argument(),
+                                           .without_journal = read.flag("without-journal"),
+                                           .in_force = ask_in_force,
+                                           .changed_members = ask_changed_members}));
+    report_bundles(made, terminal);
     terminal.write(fmt::format(
         "\nTo move the coordinator, run `ballast node install ARCHIVE` first on {}{}, then on the "
         "other hosts.\nOther workstations learn the new address from the agents.\n",
@@ -164,28 +157,23 @@ int run_coordinator_move(const Reader& read, const ClusterChoice& choice, Termin
     return 0;
 }
 
-int run_node_install(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    if (const auto lasts = check_java_home_lasts(read.text("java-home").value_or("")); !lasts) {
-        return report_error(terminal, lasts.error());
-    }
-    const auto made = install_machine({.archive = read.argument(),
-                                       .user = read.text("user").value_or(""),
-                                       .kafka_home = read.text("kafka-home").value_or(""),
-                                       .java_home = read.text("java-home").value_or(""),
-                                       .dir = choice.dir,
-                                       .replace_ca = read.flag("replace-ca")});
-    if (!made) {
-        return report_error(terminal, made.error());
-    }
-    terminal.result() = installed_result(*made);
-    terminal.write(in_words(*made));
-    if (const auto own = made->address.empty() ? std::string() : resolve_own_address(made->address);
+Result<int> run_node_install(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    TRY_VOID(check_java_home_lasts(read.text("java-home").value_or("")));
+    TRY(const auto made, install_machine({.archive = read.argument(),
+                                          .user = read.text("user").value_or(""),
+                                          .kafka_home = read.text("kafka-home").value_or(""),
+                                          .java_home = read.text("java-home").value_or(""),
+                                          .dir = choice.dir,
+                                          .replace_ca = read.flag("replace-ca")}));
+    terminal.result() = installed_result(made);
+    terminal.write(in_words(made));
+    if (const auto own = made.address.empty() ? std::string() : resolve_own_address(made.address);
         !own) {
         print_warning(terminal,
                       own.error().message +
                           "; if this is another host's bundle, run `ballast node uninstall`");
     }
-    if (!made->kept_by_systemd && made->has_part && !is_present(made->home / kHostServiceFolder)) {
+    if (!made.kept_by_systemd && made.has_part && !is_present(made.home / kHostServiceFolder)) {
         terminal.write(
             "This host does not run systemd, so the services will not start at boot. Run this "
             "command again after each reboot.\n");
@@ -196,7 +184,7 @@ int run_node_install(const Reader& read, const ClusterChoice& choice, Terminal& 
 CommandSpec nodes_prepare_spec() {
     CommandSpec spec{
         .path = "nodes prepare",
-        .run = run_nodes_prepare,
+        .run = reporting<run_nodes_prepare>,
         .summary = "Create the host bundles for a multi-host cluster",
         .text =
             "Assigns the nodes of the cluster configuration to the hosts in HOSTS, and creates "
@@ -240,7 +228,7 @@ CommandSpec nodes_prepare_spec() {
 CommandSpec node_install_spec() {
     return {
         .path = "node install",
-        .run = run_node_install,
+        .run = reporting<run_node_install>,
         .summary = "Install a host bundle and start its nodes",
         .text =
             "Run this command on the host that the bundle was created for. It installs systemd "
@@ -281,7 +269,7 @@ CommandSpec node_install_spec() {
 
 CommandSpec coordinator_move_spec() {
     return {.path = "coordinator move",
-            .run = run_coordinator_move,
+            .run = reporting<run_coordinator_move>,
             .summary = "Move the coordinator to another host",
             .text =
                 "Sets `coordinator:` in HOSTS and recreates the bundles, as `ballast nodes "

@@ -9,6 +9,7 @@
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/jvm/bean_page.hpp"
 #include "coordinator/cli/jvm/bean_words.hpp"
 #include "coordinator/cli/jvm/optional_arguments.hpp"
@@ -100,23 +101,17 @@ Error nothing_found(const BeanOrder& order, const std::vector<NodeBeans>& nodes)
             {}};
 }
 
-int run_jmx(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_jmx(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto order = read_bean_words(read.all_arguments());
-    const auto chosen = find_nodes(
-        choice, order.node.empty() ? std::vector<std::string>() : std::vector{order.node});
-    if (!chosen) {
-        return report_error(terminal, chosen.error());
-    }
-    const auto agents = agents_of(chosen->folder);
-    if (!agents) {
-        return report_error(terminal, agents.error());
-    }
+    TRY(const auto chosen, find_nodes(choice, order.node.empty() ? std::vector<std::string>()
+                                                                 : std::vector{order.node}));
+    TRY(const auto agents, agents_of(chosen.folder));
     std::vector<NodeBeans> nodes;
-    for (const auto& node : chosen->nodes) {
+    for (const auto& node : chosen.nodes) {
         nodes.push_back({.node = node, .next = {}, .error = {}});
     }
     Json::Value answer;
-    answer["beans"] = ask_all(*agents, order, nodes);
+    answer["beans"] = ask_all(agents, order, nodes);
     if (read.output() != OutputFormat::table) {
         terminal.write(structured_text(answer, read.output()));
     } else if (!answer["beans"].empty()) {
@@ -144,7 +139,7 @@ int run_jmx(const Reader& read, const ClusterChoice& choice, Terminal& terminal)
 
 CommandSpec jmx_spec() {
     return {.path = "jmx",
-            .run = run_jmx,
+            .run = reporting<run_jmx>,
             .summary = "Read JMX MBeans from the nodes' JVMs",
             .text =
                 "The command lists the MBeans that match PATTERN. If only one MBean on a node "

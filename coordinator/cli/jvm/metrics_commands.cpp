@@ -10,6 +10,7 @@
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/jvm/metric_samples.hpp"
 #include "coordinator/cli/jvm/rule_check_page.hpp"
 #include "coordinator/cli/output/answer.hpp"
@@ -56,28 +57,19 @@ std::string_view gap_of(std::string_view text) {
                : "";
 }
 
-int run_metrics(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_metrics(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto grep = read.text("grep").value_or("");
-    const auto pattern = LinePattern::make(grep);
-    if (!pattern) {
-        return report_error(terminal, pattern.error());
-    }
-    const auto chosen = find_nodes(choice, read.all_arguments());
-    if (!chosen) {
-        return report_error(terminal, chosen.error());
-    }
-    const auto agents = agents_of(chosen->folder);
-    if (!agents) {
-        return report_error(terminal, agents.error());
-    }
+    TRY(const auto pattern, LinePattern::make(grep));
+    TRY(const auto chosen, find_nodes(choice, read.all_arguments()));
+    TRY(const auto agents, agents_of(chosen.folder));
     const auto answers =
-        agent_api::ask_all(*agents, chosen->nodes, {.target = "/metrics"}, kScrapeLimit);
+        agent_api::ask_all(agents, chosen.nodes, {.target = "/metrics"}, kScrapeLimit);
     MetricFamilies families;
     int code = kExitDone;
     bool has_gaps = false;
     for (std::size_t i = 0; i < answers.size(); ++i) {
-        const auto& name = chosen->nodes[i].name;
-        const auto added = answers[i] ? add_samples(families, name, *answers[i], *pattern)
+        const auto& name = chosen.nodes[i].name;
+        const auto added = answers[i] ? add_samples(families, name, *answers[i], pattern)
                                       : std::unexpected(answers[i].error());
         if (!added) {
             code = report_error(terminal, in_context(added.error(), name));
@@ -95,29 +87,26 @@ int run_metrics(const Reader& read, const ClusterChoice& choice, Terminal& termi
     return code;
 }
 
-int run_metrics_check(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_metrics_check(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto& file = read.argument();
     const auto node = read.text("node").value_or("");
-    const auto answer = check_rules(file, node, choice);
-    if (!answer) {
-        return report_error(terminal, answer.error());
-    }
-    const bool valid = (*answer)["valid"].asBool();
+    TRY(const auto answer, check_rules(file, node, choice));
+    const bool valid = answer["valid"].asBool();
     if (read.output() != OutputFormat::text) {
-        terminal.write(structured_text(*answer, read.output()));
+        terminal.write(structured_text(answer, read.output()));
     } else if (valid) {
-        print_problems(terminal, (*answer)["warnings"], file, "warning: ");
-        terminal.write(rule_check_page(*answer, file, node, terminal));
+        print_problems(terminal, answer["warnings"], file, "warning: ");
+        terminal.write(rule_check_page(answer, file, node, terminal));
     } else {
-        print_problems(terminal, (*answer)["problems"], file, "");
+        print_problems(terminal, answer["problems"], file, "");
     }
-    return valid && (*answer)["findings"].empty() ? kExitDone : kExitNo;
+    return valid && answer["findings"].empty() ? kExitDone : kExitNo;
 }
 
 CommandSpec metrics_spec() {
     return {
         .path = "metrics",
-        .run = run_metrics,
+        .run = reporting<run_metrics>,
         .summary = "Print the Prometheus metrics of nodes",
         .text =
             "The command prints the samples from each node's /metrics endpoint, sorted by name and "
@@ -142,7 +131,7 @@ CommandSpec metrics_spec() {
 
 CommandSpec metrics_check_spec() {
     return {.path = "metrics check",
-            .run = run_metrics_check,
+            .run = reporting<run_metrics_check>,
             .summary = "Test a jmx_exporter rule file against a node",
             .text =
                 "The command reports which metrics the file would export on the node, which rules "

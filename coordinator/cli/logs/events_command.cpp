@@ -8,6 +8,7 @@
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/coordinator_absence.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/logs/coordinator_log_source.hpp"
 #include "coordinator/cli/logs/event_line.hpp"
 #include "coordinator/cli/logs/line_pattern.hpp"
@@ -43,22 +44,18 @@ void warn_of_missing_events(const ClusterFolder& folder, Terminal& terminal) {
                                   [](std::string_view) { return true; }, {});
     if (!served) {
         print_warning(terminal,
-                      "the coordinator's own events are missing: " +
-                          served.error().message);
+                      "the coordinator's own events are missing: " + served.error().message);
     }
 }
 
-int run_events(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_events(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto pattern = LinePattern::make(read.text("grep").value_or(""));
     if (!pattern) {
         return report_error(terminal, pattern.error(), "ballast events --help");
     }
-    const auto chosen = find_nodes(choice, read.all_arguments());
-    if (!chosen) {
-        return report_error(terminal, chosen.error());
-    }
-    const auto& folder = chosen->folder;
-    auto nodes = is_attached(folder) ? std::vector<NodeIdentity>() : chosen->nodes;
+    TRY(const auto chosen, find_nodes(choice, read.all_arguments()));
+    const auto& folder = chosen.folder;
+    auto nodes = is_attached(folder) ? std::vector<NodeIdentity>() : chosen.nodes;
     const auto coordinator = find_coordinator(folder);
     const bool has_files = std::filesystem::exists(folder.coordinator().log());
     if (read.all_arguments().empty() && (coordinator || has_files)) {
@@ -67,14 +64,11 @@ int run_events(const Reader& read, const ClusterChoice& choice, Terminal& termin
             warn_of_missing_events(folder, terminal);
         }
     }
-    const auto agent = is_attached(folder) ? std::unique_ptr<LogSource>()
-                                           : make_agent_log_source(folder, "/v1/events");
-    if (!agent) {
-        return report_error(terminal, agent.error());
-    }
+    TRY(const auto agent, is_attached(folder) ? std::unique_ptr<LogSource>()
+                                              : make_agent_log_source(folder, "/v1/events"));
     const SystemClock clock;
     EventFileSource files(folder, clock);
-    EventSource direct(*agent ? **agent : files, files);
+    EventSource direct(agent ? *agent : files, files);
     if (const auto absence = coordinator_absence(folder);
         absence && absence->code != kClusterStopped && !is_attached(folder)) {
         choice.on_acting_directly(*absence);
@@ -107,7 +101,7 @@ int run_events(const Reader& read, const ClusterChoice& choice, Terminal& termin
 
 CommandSpec events_spec() {
     return {.path = "events",
-            .run = run_events,
+            .run = reporting<run_events>,
             .summary = "Show node events in chronological order",
             .text =
                 "Prints one line for each state change, action and refused request, with its code "

@@ -9,10 +9,10 @@
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/coordinator_absence.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/logs/coordinator_log_source.hpp"
 #include "coordinator/cli/logs/log_stream.hpp"
 #include "coordinator/cli/logs/offline_log_source.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/platform/local/option_checks.hpp"
 #include "coordinator/platform/local/program_folder.hpp"
 #include "coordinator/state/helm_release.hpp"
@@ -52,21 +52,15 @@ void tell_hidden_logs(const ChosenNodes& chosen, Terminal& terminal) {
     }
 }
 
-int run_logs(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto chosen = find_nodes(choice, read.all_arguments());
-    if (!chosen) {
-        return report_error(terminal, chosen.error());
-    }
-    const auto& [folder, nodes] = *chosen;
-    const auto agent = make_agent_log_source(folder, "/v1/logs");
-    if (!agent) {
-        return report_error(terminal, agent.error());
-    }
+Result<int> run_logs(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    TRY(const auto chosen, find_nodes(choice, read.all_arguments()));
+    const auto& [folder, nodes] = chosen;
+    TRY(const auto agent, make_agent_log_source(folder, "/v1/logs"));
     if (const auto absence = coordinator_absence(folder);
         absence && absence->code != kClusterStopped) {
         choice.on_acting_directly(*absence);
     }
-    CoordinatorLogSource source(folder, "logs", agent->get());
+    CoordinatorLogSource source(folder, "logs", agent.get());
     std::unique_ptr<LogSource> offline;
     const bool has_files = !runs_elsewhere(folder);  // else they are there
     if (const auto program = sibling_program("ballast-agent"); program && has_files) {
@@ -77,7 +71,7 @@ int run_logs(const Reader& read, const ClusterChoice& choice, Terminal& terminal
                          .level = read.text("level").value_or(""),
                          .tail = read.integer("tail"),
                          .follow = read.flag("follow")};
-    tell_hidden_logs(*chosen, terminal);
+    tell_hidden_logs(chosen, terminal);
     const auto prefixes = prefixes_of(nodes);
     const bool is_json = read.output() == OutputFormat::json;
     const auto results = stream_logs(nodes, query, {.agent = source, .offline = offline.get()},
@@ -91,7 +85,7 @@ int run_logs(const Reader& read, const ClusterChoice& choice, Terminal& terminal
 
 CommandSpec logs_spec() {
     return {.path = "logs",
-            .run = run_logs,
+            .run = reporting<run_logs>,
             .summary = "Print the logs of nodes, merged by time",
             .text =
                 "Prints the logs of the named nodes, or of all nodes. A stack trace counts as part "

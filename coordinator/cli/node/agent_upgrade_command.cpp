@@ -6,10 +6,10 @@
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/node/agent_upgrade.hpp"
 #include "coordinator/cli/node/orders.hpp"
 #include "coordinator/cli/node/several_nodes.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/host/client/interrupt_wait.hpp"
 
 namespace ballast::cli {
@@ -39,37 +39,28 @@ Result<OrderRequest> request_of(const Reader& read) {
                         .sha256 = sha256_hex(content)};
 }
 
-int run_agent_upgrade(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto chosen = find_nodes(choice, read.all_arguments());
-    if (!chosen) {
-        return report_error(terminal, chosen.error());
-    }
-    const auto request = request_of(read);
-    if (!request) {
-        return report_error(terminal, request.error());
-    }
+Result<int> run_agent_upgrade(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    TRY(const auto chosen, find_nodes(choice, read.all_arguments()));
+    TRY(const auto request, request_of(read));
     if (const auto code = have_done(
-            choice, agent_upgrade_operation(chosen->folder, *request, chosen->nodes, terminal),
+            choice, agent_upgrade_operation(chosen.folder, request, chosen.nodes, terminal),
             terminal)) {
         return *code;
     }
-    const auto agents = agents_of(chosen->folder);
-    if (!agents) {
-        return report_error(terminal, agents.error());
-    }
+    TRY(const auto agents, agents_of(chosen.folder));
     const SystemClock clock;
     InterruptWait interrupts;
-    return give_orders({.agents = *agents,
+    return give_orders({.agents = agents,
                         .clock = clock,
                         .terminal = terminal,
                         .pause = [&](auto time) { return interrupts.wait(time); }},
-                       *request, chosen->nodes);
+                       request, chosen.nodes);
 }
 
 CommandSpec agent_upgrade_spec() {
     return {
         .path = "agent upgrade",
-        .run = run_agent_upgrade,
+        .run = reporting<run_agent_upgrade>,
         .summary = "Upgrade the agents without restarting Kafka",
         .text =
             "Replaces the ballast-agent binary on one node at a time while the JVMs keep running. "

@@ -10,6 +10,7 @@
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/node/node_result.hpp"
 #include "coordinator/cli/node/orders.hpp"
 #include "coordinator/cli/node/several_nodes.hpp"
@@ -92,19 +93,13 @@ int restart_several(const OrderPorts& ports, OrderRequest request, std::vector<N
     return code ? *code : give_orders(ports, request, nodes);
 }
 
-int run_node_order(const NodeOrderOptions& options, const ClusterChoice& choice,
-                   Terminal& terminal) {
+Result<int> run_node_order(const NodeOrderOptions& options, const ClusterChoice& choice,
+                           Terminal& terminal) {
     if (const auto problem = usage_problem(options)) {
         return report_usage(terminal, *problem);
     }
-    const auto chosen = find_nodes(choice, options.nodes);
-    if (!chosen) {
-        return report_error(terminal, chosen.error());
-    }
-    const auto agents = agents_of(chosen->folder);
-    if (!agents) {
-        return report_error(terminal, agents.error());
-    }
+    TRY(const auto chosen, find_nodes(choice, options.nodes));
+    TRY(const auto agents, agents_of(chosen.folder));
     const SystemClock clock;
     InterruptWait interrupts;
     // The parser takes no other verb.
@@ -115,20 +110,21 @@ int run_node_order(const NodeOrderOptions& options, const ClusterChoice& choice,
                          .timeout = options.timeout,
                          .force = options.force,
                          .allow_unavailable = options.allow_unavailable,
-                         .waits_for_turn = options.verb == "restart" && chosen->nodes.size() > 1};
+                         .waits_for_turn = options.verb == "restart" && chosen.nodes.size() > 1};
     if (options.force_after) {
         request.force_after = std::chrono::ceil<std::chrono::seconds>(*options.force_after);
     }
-    const OrderPorts ports{.agents = *agents,
+    const OrderPorts ports{.agents = agents,
                            .clock = clock,
                            .terminal = terminal,
                            .pause = [&](auto time) { return interrupts.wait(time); },
-                           .judge_stop = make_stop_judge(choice, chosen->folder, *agents)};
-    return request.waits_for_turn ? restart_several(ports, request, chosen->nodes, choice)
-                                  : give_orders(ports, request, chosen->nodes);
+                           .judge_stop = make_stop_judge(choice, chosen.folder, agents)};
+    return request.waits_for_turn ? restart_several(ports, request, chosen.nodes, choice)
+                                  : give_orders(ports, request, chosen.nodes);
 }
 
-int run_node_order_command(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_node_order_command(const Reader& read, const ClusterChoice& choice,
+                                   Terminal& terminal) {
     const auto force_after = read.duration("force-after");
     const NodeOrderOptions options{
         .verb = std::string(split(read.path(), ' ').back()),
@@ -191,7 +187,7 @@ std::vector<ExitCodeSpec> order_exit_codes(std::string_view done) {
 CommandSpec node_stop_spec() {
     return {
         .path = "node stop",
-        .run = run_node_order_command,
+        .run = reporting<run_node_order_command>,
         .summary = "Stop nodes and keep them stopped",
         .text =
             "Shuts down each node's JVM gracefully. A broker that is still starting gets 60 "
@@ -212,7 +208,7 @@ CommandSpec node_stop_spec() {
 CommandSpec node_start_spec() {
     return {
         .path = "node start",
-        .run = run_node_order_command,
+        .run = reporting<run_node_order_command>,
         .summary = "Start nodes that are stopped or blocked (HELD)",
         .text =
             "Starts each node and resets its restart limit. All pre-start safety checks still run, "
@@ -227,7 +223,7 @@ CommandSpec node_start_spec() {
 CommandSpec node_restart_spec() {
     return {
         .path = "node restart",
-        .run = run_node_order_command,
+        .run = reporting<run_node_order_command>,
         .summary = "Restart nodes one at a time",
         .text =
             "Restarts each node's JVM and waits until it is ready before moving on to the next "
@@ -248,7 +244,7 @@ CommandSpec node_restart_spec() {
 
 CommandSpec node_hold_spec() {
     return {.path = "node hold",
-            .run = run_node_order_command,
+            .run = reporting<run_node_order_command>,
             .summary = "Put nodes on hold",
             .text =
                 "Leaves each node's JVM as it is. Until you run `ballast node release`, nothing "
@@ -265,7 +261,7 @@ CommandSpec node_hold_spec() {
 CommandSpec node_release_spec() {
     return {
         .path = "node release",
-        .run = run_node_order_command,
+        .run = reporting<run_node_order_command>,
         .summary = "Release the hold on nodes",
         .text =
             "Resumes normal supervision. If a node should be running but is not, it is started.",

@@ -7,9 +7,9 @@
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/node/node_page.hpp"
 #include "coordinator/cli/output/answer.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/status/status_output.hpp"
 #include "coordinator/cli/status/system_inits.hpp"
@@ -44,27 +44,20 @@ std::string next_step(const NodeIdentity& node, const ClusterFolder& folder,
                                  : "; `ballast events` can still read the node's files");
 }
 
-int run_node_show(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto chosen = find_nodes(choice, {read.argument()});
-    if (!chosen) {
-        return report_error(terminal, chosen.error());
-    }
-    const NodeIdentity& node = chosen->nodes.front();
-    const auto agents = agents_of(chosen->folder);
-    if (!agents) {
-        return report_error(terminal, agents.error());
-    }
+Result<int> run_node_show(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    TRY(const auto chosen, find_nodes(choice, {read.argument()}));
+    const NodeIdentity& node = chosen.nodes.front();
+    TRY(const auto agents, agents_of(chosen.folder));
     const auto answer =
-        agent_api::ask_all(*agents, {node}, {.target = "/v1/node"}, agent_api::kAnswerLimit)
-            .front();
+        agent_api::ask_all(agents, {node}, {.target = "/v1/node"}, agent_api::kAnswerLimit).front();
     const auto report =
         answer ? agent_api::read_node_report(*answer, node) : std::unexpected(answer.error());
-    const auto init = report ? InitSighting{} : SystemInits(chosen->folder).look(node);
+    const auto init = report ? InitSighting{} : SystemInits(chosen.folder).look(node);
     const auto status =
-        report ? node_status(node, report, init) : silent_node(node, chosen->folder, report, init);
+        report ? node_status(node, report, init) : silent_node(node, chosen.folder, report, init);
     if (read.output() == OutputFormat::text) {
         const auto told = report.value_or(
-            agent_api::NodeReport{.next_step = next_step(node, chosen->folder, init)});
+            agent_api::NodeReport{.next_step = next_step(node, chosen.folder, init)});
         terminal.write(
             terminal.suggested(node_page(node, status, told, terminal, SystemClock().wall())));
     } else {
@@ -77,7 +70,7 @@ int run_node_show(const Reader& read, const ClusterChoice& choice, Terminal& ter
 
 CommandSpec node_show_spec() {
     return {.path = "node show",
-            .run = run_node_show,
+            .run = reporting<run_node_show>,
             .summary = "Show a node's state, problems and history",
             .text =
                 "Shows the node's state and how long it has been in it, any problem with the "

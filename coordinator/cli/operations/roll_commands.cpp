@@ -8,6 +8,7 @@
 #include "common/base/json.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
+#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/operations/operation_exit_codes.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/operations/run_operation.hpp"
@@ -124,19 +125,15 @@ Result<void> settle_restart_command(const Reader& read, const ClusterChoice& cho
     return {};
 }
 
-int run_roll_command(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    if (const auto settled = settle_restart_command(read, choice); !settled) {
-        return report_error(terminal, settled.error());
-    }
+Result<int> run_roll_command(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    TRY_VOID(settle_restart_command(read, choice));
     auto plan = read_plan(read);
     plan.replaces_restart_command =
         read.flag("restart-command") && find_cluster(choice.name, choice.dir);
     if (read.flag("dry-run")) {
         return run_plan_roll(plan, choice, terminal);
     }
-    if (const auto nodes = find_nodes_of(choice, plan.nodes, plan.role); !nodes) {
-        return report_error(terminal, nodes.error());
-    }
+    TRY_VOID(find_nodes_of(choice, plan.nodes, plan.role));
     auto request = plan_request(plan);
     request["reason"] = read.text("reason").value_or("");
     request["progress_deadline_seconds"] = static_cast<Json::Int64>(
@@ -194,7 +191,7 @@ CommandSpec plan_roll_spec() {
 CommandSpec roll_spec() {
     return {
         .path = "roll",
-        .run = run_roll_command,
+        .run = reporting<run_roll_command>,
         .summary = "Perform a safe rolling restart",
         .text =
             "Restarts the nodes in batches while the cluster keeps serving clients. ZooKeeper "

@@ -139,17 +139,12 @@ Result<void> confirm_scale(const ScaleOptions& options, const Json::Value& reque
                : Result<void>();
 }
 
-int carry_out_scale(const ScaleOptions& options, const Json::Value& request,
-                    const Json::Value& plan, const ClusterFolder& folder, Terminal& terminal) {
+Result<int> carry_out_scale(const ScaleOptions& options, const Json::Value& request,
+                            const Json::Value& plan, const ClusterFolder& folder,
+                            Terminal& terminal) {
     const ClusterChoice choice{.dir = folder.root};
-    if (const auto confirmed = confirm_scale(options, request, plan, choice, terminal);
-        !confirmed) {
-        return report_error(terminal, confirmed.error());
-    }
-    if (const auto written = write_bundles_to_add(plan, options.placement, folder, terminal);
-        !written) {
-        return report_error(terminal, written.error());
-    }
+    TRY_VOID(confirm_scale(options, request, plan, choice, terminal));
+    TRY_VOID(write_bundles_to_add(plan, options.placement, folder, terminal));
     const bool ends_with_bundles = needs_bundles(plan) && !plan["goal"]["leaving"].empty();
     const auto waiting =
         options.waiting.by_default().followed_by(ends_with_bundles ? kRunAgain : "");
@@ -161,10 +156,7 @@ int carry_out_scale(const ScaleOptions& options, const Json::Value& request,
         !waiting.waits()) {
         return code;
     }
-    if (const auto written = write_bundles_to_remove(plan, options.placement, folder, terminal);
-        !written) {
-        return report_error(terminal, written.error());
-    }
+    TRY_VOID(write_bundles_to_remove(plan, options.placement, folder, terminal));
     const auto operation = terminal.result()["operation"];
     if (has_stage(operation, "defaults") && !ends_with_bundles) {
         print_defaults_advice(choice, terminal);
@@ -190,37 +182,31 @@ Result<Json::Value> plan_scale(const ScaleOptions& options, const Json::Value& r
     return plan;
 }
 
-int scale_cluster(const ScaleOptions& options, const ClusterChoice& choice, Terminal& terminal) {
-    const auto request = scale_request(options);
-    const auto folder =
-        request ? find_cluster(choice.name, choice.dir) : std::unexpected(request.error());
-    if (!folder) {
-        return report_error(terminal, folder.error());
-    }
-    auto plan = plan_scale(options, *request, choice);
+Result<int> scale_cluster(const ScaleOptions& options, const ClusterChoice& choice,
+                          Terminal& terminal) {
+    TRY(const auto request, scale_request(options));
+    TRY(const auto folder, find_cluster(choice.name, choice.dir));
+    auto plan = plan_scale(options, request, choice);
     if (!plan && plan.error().kind == ErrorKind::unreachable && !options.dry_run &&
-        !runs_elsewhere(*folder) && coordinator_absence(*folder)) {
+        !runs_elsewhere(folder) && coordinator_absence(folder)) {
         terminal.write("the coordinator is not running, so the cluster is started first\n");
-        if (const int code = run_up({.dir = folder->root}, terminal); code != kExitDone) {
+        if (const int code = run_up({.dir = folder.root}, terminal); code != kExitDone) {
             return code;
         }
-        plan = plan_scale(options, *request, choice);
+        plan = plan_scale(options, request, choice);
     }
-    const auto details = contract::details_of<contract::Scale>(plan);
-    if (!details) {
-        return report_error(terminal, details.error());
-    }
+    TRY(const auto details, contract::details_of<contract::Scale>(plan));
     const auto may_start = check_staged_plan(*plan);
     if (!may_start && may_start.error().code != "NOTHING_TO_DO") {
         return report_not_begun(may_start.error(), terminal);
     }
-    describe_scale(options, *plan, *details, terminal);
+    describe_scale(options, *plan, details, terminal);
     if (!may_start) {
         terminal.write(terminal.suggested(may_start.error().message + "\n"));
         return kExitDone;
     }
-    return options.dry_run ? print_scale_plan(options, *plan, *details, choice, terminal)
-                           : carry_out_scale(options, *request, *plan, *folder, terminal);
+    return options.dry_run ? print_scale_plan(options, *plan, details, choice, terminal)
+                           : carry_out_scale(options, request, *plan, folder, terminal);
 }
 
 }  // namespace
@@ -228,7 +214,8 @@ int scale_cluster(const ScaleOptions& options, const ClusterChoice& choice, Term
 int run_scale(const ScaleOptions& options, const ClusterChoice& choice, Terminal& terminal) {
     terminal.collect_result();
     start_operation_result(options.dry_run, terminal);
-    const int code = scale_cluster(options, choice, terminal);
+    const auto scaled = scale_cluster(options, choice, terminal);
+    const int code = scaled ? *scaled : report_error(terminal, scaled.error());
     if (is_structured(options.output)) {
         flatten_operation_result(terminal);
     }

@@ -8,6 +8,7 @@
 #include "common/base/text.hpp"
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
@@ -77,7 +78,7 @@ void print_acls(const std::vector<Acl>& acls, OutputFormat format, Terminal& ter
                                          : page_of(acls, terminal));
 }
 
-int run_acl_missing(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_acl_missing(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     if (read.flag("allow") && !read.flag("yes") && !terminal.can_ask()) {  // before the long wait
         return report_error(
             terminal, {ErrorKind::refused,
@@ -85,24 +86,18 @@ int run_acl_missing(const Reader& read, const ClusterChoice& choice, Terminal& t
                        "out every client that was not observed. If that is intended, add --yes",
                        "NOT_CONFIRMED"});
     }
-    const auto present = read_acls(choice);  // refused where nobody asks for any
-    const auto missing = present ? missing_acls(read.duration("for"), choice, terminal)
-                                 : std::unexpected(present.error());
-    if (!missing) {
-        return report_error(terminal, missing.error());
-    }
-    if (missing->empty() && read.output() == OutputFormat::table) {
+    TRY_VOID(read_acls(choice));  // refused where nobody asks for any
+    TRY(const auto missing, missing_acls(read.duration("for"), choice, terminal));
+    if (missing.empty() && read.output() == OutputFormat::table) {
         terminal.write("no client used a resource that has no ACL during this period\n");
         return kExitDone;
     }
-    print_acls(*missing, read.output(), terminal);
-    if (missing->empty() || !read.flag("allow")) {
-        return missing->empty() ? kExitDone : kExitNo;
+    print_acls(missing, read.output(), terminal);
+    if (missing.empty() || !read.flag("allow")) {
+        return missing.empty() ? kExitDone : kExitNo;
     }
-    const AclRequest request{"acls", *missing, {.yes = read.flag("yes")}};
-    if (const auto made = make_acl_change(choice, request, terminal); !made) {
-        return report_error(terminal, made.error());
-    }
+    const AclRequest request{"acls", missing, {.yes = read.flag("yes")}};
+    TRY_VOID(make_acl_change(choice, request, terminal));
     terminal.write_error("created the ACLs listed above\n");
     return kExitDone;
 }
@@ -126,32 +121,26 @@ Result<std::vector<Acl>> given_acls(const Reader& read) {
 }
 
 // `verb` is the member of the response that lists the changed ACLs.
-int change_acls(const char* path, const char* verb, const Reader& read, const ClusterChoice& choice,
-                Terminal& terminal) {
-    auto acls = given_acls(read);
+Result<int> change_acls(const char* path, const char* verb, const Reader& read,
+                        const ClusterChoice& choice, Terminal& terminal) {
+    TRY(auto acls, given_acls(read));
     const bool is_dry_run = read.flag("dry-run");
-    if (!acls) {
-        return report_error(terminal, acls.error());
-    }
-    const AclRequest request{path, *acls, read_confirm_flags(read)};
-    const auto answer =
-        is_dry_run ? plan_acl_change(choice, request) : make_acl_change(choice, request, terminal);
-    if (!answer) {
-        return report_error(terminal, answer.error());
-    }
-    for (const auto& warning : (*answer)["warnings"]) {
+    const AclRequest request{path, acls, read_confirm_flags(read)};
+    TRY(const auto answer,
+        is_dry_run ? plan_acl_change(choice, request) : make_acl_change(choice, request, terminal));
+    for (const auto& warning : answer["warnings"]) {
         print_warning(terminal, warning.asString());
     }
-    if (const auto flags = missing_acl_flags(*answer, request.confirmed);
+    if (const auto flags = missing_acl_flags(answer, request.confirmed);
         is_dry_run && !flags.empty()) {
         terminal.write_error(fmt::format("note: this change needs {}\n", flags));
     }
-    const auto& changed = (*answer)[verb];
+    const auto& changed = answer[verb];
     terminal.result()[verb] = changed;
     terminal.result()["dry_run"] = is_dry_run;
-    terminal.result()["effects"] = answer->get("effects", Json::arrayValue);
+    terminal.result()["effects"] = answer.get("effects", Json::arrayValue);
     // The lines follow the order of the arguments, with the host as Kafka spells it.
-    for (auto& acl : *acls) {
+    for (auto& acl : acls) {
         acl.host = changed[0]["host"].asString();
         terminal.write(fmt::format("{}{} ACL: {}\n", is_dry_run ? "would have " : "", verb,
                                    printable(describe_acl(acl))));
@@ -159,23 +148,20 @@ int change_acls(const char* path, const char* verb, const Reader& read, const Cl
     return kExitDone;
 }
 
-int run_acl_create(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_acl_create(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     return change_acls("acls", "created", read, choice, terminal);
 }
 
-int run_acl_remove(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_acl_remove(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     return change_acls("acls/remove", "removed", read, choice, terminal);
 }
 
-int run_acl_list(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto acls = read_acls(choice);
-    if (!acls) {
-        return report_error(terminal, acls.error());
-    }
+Result<int> run_acl_list(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    TRY(const auto acls, read_acls(choice));
     auto filter = read_acl_resources(read);
     filter.user = read.text("user").value_or("");
-    const auto matching = filter_acls(*acls, filter);
-    if (matching.empty() && !acls->empty() && read.output() == OutputFormat::table) {
+    const auto matching = filter_acls(acls, filter);
+    if (matching.empty() && !acls.empty() && read.output() == OutputFormat::table) {
         terminal.write("no ACL matches the filter\n");
         return kExitDone;
     }
@@ -232,7 +218,7 @@ CommandSpec acl_list_spec() {
     options.push_back(output({"table", "json", "yaml"}));
     return {
         .path = "acl list",
-        .run = run_acl_list,
+        .run = reporting<run_acl_list>,
         .summary = "List ACLs",
         .text =
             "With --topic, --group, --transactional-id or --cluster, the command lists only the "
@@ -250,7 +236,7 @@ CommandSpec acl_list_spec() {
 CommandSpec acl_missing_spec() {
     return {
         .path = "acl missing",
-        .run = run_acl_missing,
+        .run = reporting<run_acl_missing>,
         .summary = "Find client requests that no ACL covers yet",
         .text =
             "The command lists the client requests that would be denied if "
@@ -305,7 +291,7 @@ CommandSpec acl_change_spec(std::string_view path, Handler run, std::string_view
 
 CommandSpec acl_remove_spec() {
     auto command = acl_change_spec(
-        "acl remove", run_acl_remove, "Remove ACLs",
+        "acl remove", reporting<run_acl_remove>, "Remove ACLs",
         {"ballast acl remove billing consume --topic orders --group billing",
          "Remove the ACLs that the same `acl allow` command created"},
         {{.name = "deny", .value = flag(), .help = "Remove deny ACLs instead of allow ACLs"}});
@@ -317,14 +303,15 @@ CommandSpec acl_remove_spec() {
 }  // namespace
 
 std::vector<CommandSpec> acl_rows() {
-    return {acl_list_spec(), acl_missing_spec(),
-            acl_change_spec("acl allow", run_acl_create, "Create ACLs that allow operations",
-                            {"ballast acl allow billing consume --topic orders --group billing",
-                             "Allow the user billing to consume from orders"}),
-            acl_change_spec("acl deny", run_acl_create, "Create ACLs that deny operations",
-                            {"ballast acl deny billing delete --topic orders",
-                             "Deny deletion of orders, even if another ACL allows it"}),
-            acl_remove_spec()};
+    return {
+        acl_list_spec(), acl_missing_spec(),
+        acl_change_spec("acl allow", reporting<run_acl_create>, "Create ACLs that allow operations",
+                        {"ballast acl allow billing consume --topic orders --group billing",
+                         "Allow the user billing to consume from orders"}),
+        acl_change_spec("acl deny", reporting<run_acl_create>, "Create ACLs that deny operations",
+                        {"ballast acl deny billing delete --topic orders",
+                         "Deny deletion of orders, even if another ACL allows it"}),
+        acl_remove_spec()};
 }
 
 }  // namespace ballast::cli

@@ -16,6 +16,7 @@
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/config/confirm_change.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/operations/staged_operation.hpp"
@@ -82,22 +83,16 @@ int run_certificates(const Reader& read, const ClusterChoice& choice, Terminal& 
     return print_or_report(answer, read.output(), certificates_page, terminal);
 }
 
-int run_certificates_refresh(const Reader& /*read*/, const ClusterChoice& choice,
-                             Terminal& terminal) {
-    const auto folder = find_cluster(choice.name, choice.dir);
-    if (!folder) {
-        return report_error(terminal, folder.error());
-    }
-    const auto issued =
-        is_on_machines(*folder) ? refresh_workstation(choice, *folder) : Result<bool>(false);
-    if (!issued) {
-        return report_error(terminal, issued.error());
-    }
-    terminal.result()["issued"] = *issued ? 1 : 0;
-    terminal.result()["ca_file"] = folder->ca_certificate().string();
+Result<int> run_certificates_refresh(const Reader& /*read*/, const ClusterChoice& choice,
+                                     Terminal& terminal) {
+    TRY(const auto folder, find_cluster(choice.name, choice.dir));
+    TRY(const auto issued,
+        is_on_machines(folder) ? refresh_workstation(choice, folder) : Result<bool>(false));
+    terminal.result()["issued"] = issued ? 1 : 0;
+    terminal.result()["ca_file"] = folder.ca_certificate().string();
     terminal.write(fmt::format("{} has the CAs that the cluster trusts{}\n",
-                               folder->ca_certificate().string(),
-                               *issued ? ", and the operator certificate was renewed" : ""));
+                               folder.ca_certificate().string(),
+                               issued ? ", and the operator certificate was renewed" : ""));
     return kExitDone;
 }
 
@@ -452,7 +447,7 @@ CommandSpec certificates_rotate_spec() {
 
 CommandSpec certificates_refresh_spec() {
     return {.path = "certificates refresh",
-            .run = run_certificates_refresh,
+            .run = reporting<run_certificates_refresh>,
             .summary = "Update this workstation's certificates",
             .text =
                 "For a cluster on several hosts, the command fetches the CA certificates that the "

@@ -5,8 +5,8 @@
 #include "common/base/json.hpp"
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/output/answer.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
@@ -37,12 +37,9 @@ std::string quota_page(const Json::Value& quotas, const Terminal& terminal) {
     return table.render(terminal);
 }
 
-int run_quota_list(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto answer = call_admin(choice, {.path = "/v1/quotas"});
-    if (!answer) {
-        return report_error(terminal, answer.error());
-    }
-    const auto& quotas = (*answer)["quotas"];
+Result<int> run_quota_list(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    TRY(const auto answer, call_admin(choice, {.path = "/v1/quotas"}));
+    const auto& quotas = answer["quotas"];
     const auto list =
         json_object({{"quotas", pick_from_each(quotas, {"user", "client", "ip", "quotas"})}});
     terminal.write(is_structured(read.output()) ? structured_text(list, read.output())
@@ -50,7 +47,7 @@ int run_quota_list(const Reader& read, const ClusterChoice& choice, Terminal& te
     return kExitDone;
 }
 
-int run_quota_set(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_quota_set(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     QuotaSetOptions options{
         .whose = {}, .quotas = read.all_arguments(), .dry_run = read.flag("dry-run")};
     for (const auto* type : {"user", "client", "ip"}) {
@@ -58,24 +55,19 @@ int run_quota_set(const Reader& read, const ClusterChoice& choice, Terminal& ter
             options.whose[type] = *name;
         }
     }
-    const auto request = quota_request(options);
-    if (!request) {
-        return report_error(terminal, request.error());
-    }
-    auto body = quota_change_json(*request);
+    TRY(const auto request, quota_request(options));
+    auto body = quota_change_json(request);
     body["dry_run"] = options.dry_run;
     for (const auto* const type : {"user", "client", "ip"}) {
         if (body[type].isNull()) {  // The API warns about a null, which a script sends by mistake.
             body.removeMember(type);
         }
     }
-    const auto done = call_admin(choice, {.method = "POST", .path = "/v1/quotas", .body = body});
-    if (!done) {
-        return report_error(terminal, done.error());
-    }
-    terminal.result() = *done;
-    terminal.write(fmt::format("quota for {}\n", printable(describe_quota_change(*done))));
-    print_each_warning(terminal, (*done)["warnings"]);
+    TRY(const auto done,
+        call_admin(choice, {.method = "POST", .path = "/v1/quotas", .body = body}));
+    terminal.result() = done;
+    terminal.write(fmt::format("quota for {}\n", printable(describe_quota_change(done))));
+    print_each_warning(terminal, done["warnings"]);
     terminal.write(options.dry_run
                        ? "Kafka would accept this change; nothing was changed (dry run)\n"
                        : "done\n");
@@ -84,7 +76,7 @@ int run_quota_set(const Reader& read, const ClusterChoice& choice, Terminal& ter
 
 CommandSpec quota_list_spec() {
     return {.path = "quota list",
-            .run = run_quota_list,
+            .run = reporting<run_quota_list>,
             .summary = "List client quotas",
             .text =
                 "A <default> quota applies to every user, client ID or IP address that has no "
@@ -101,7 +93,7 @@ OptionSpec whose(std::string_view name, std::string_view placeholder, std::strin
 CommandSpec quota_set_spec() {
     return {
         .path = "quota set",
-        .run = run_quota_set,
+        .run = reporting<run_quota_set>,
         .summary = "Set or remove client quotas",
         .text =
             "Quotas take effect immediately, and each broker enforces them separately. A client "

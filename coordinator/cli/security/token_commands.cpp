@@ -8,6 +8,7 @@
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
@@ -17,25 +18,22 @@
 namespace ballast::cli {
 namespace {
 
-int run_token_create(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_token_create(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     Json::Value request;
     request["name"] = read.argument();
     request["role"] = read.text("role").value_or("");
     if (read.flag("read-records")) {
         request["read_records"] = true;
     }
-    const auto created =
-        call_admin(choice, {.method = "POST", .path = "/v1/tokens", .body = request});
-    if (!created) {
-        return report_error(terminal, created.error());
-    }
-    add_to_result(*created, terminal);
+    TRY(const auto created,
+        call_admin(choice, {.method = "POST", .path = "/v1/tokens", .body = request}));
+    add_to_result(created, terminal);
     terminal.write_error(
         fmt::format("created the token {} with the role {}; its secret is shown only once\n",
                     read.argument(), request["role"].asString()));
     // With JSON or YAML, write() goes to standard error, which often ends up in a log.
     if (!terminal.collects_result()) {
-        terminal.write(printable((*created)["token"].asString()) + "\n");
+        terminal.write(printable(created["token"].asString()) + "\n");
     }
     return kExitDone;
 }
@@ -61,16 +59,13 @@ int run_token_list(const Reader& read, const ClusterChoice& choice, Terminal& te
     return print_or_report(tokens, read.output(), token_page, terminal);
 }
 
-int run_token_revoke(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_token_revoke(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     // A slash in the name would select another path.
-    const auto revoked =
+    TRY(const auto revoked,
         read.argument().contains('/')
             ? fail(ErrorKind::invalid, "a token's name cannot contain '/'")
-            : call_admin(choice, {.method = "DELETE", .path = "/v1/tokens/" + read.argument()});
-    if (!revoked) {
-        return report_error(terminal, revoked.error());
-    }
-    add_to_result(*revoked, terminal);
+            : call_admin(choice, {.method = "DELETE", .path = "/v1/tokens/" + read.argument()}));
+    add_to_result(revoked, terminal);
     terminal.write(
         fmt::format("revoked the token {} and ended its browser sessions\n", read.argument()));
     return kExitDone;
@@ -130,7 +125,7 @@ int run_token_use(const Reader& read, const ClusterChoice& choice, Terminal& ter
 
 CommandSpec token_create_spec() {
     return {.path = "token create",
-            .run = run_token_create,
+            .run = reporting<run_token_create>,
             .summary = "Create a named API token",
             .text =
                 "Events show the token's name for every change that is made with it. A viewer can "
@@ -168,7 +163,7 @@ CommandSpec token_list_spec() {
 
 CommandSpec token_revoke_spec() {
     return {.path = "token revoke",
-            .run = run_token_revoke,
+            .run = reporting<run_token_revoke>,
             .summary = "Revoke a named API token",
             .text =
                 "The token and its browser sessions stop working immediately. Other tokens that "

@@ -16,6 +16,7 @@
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/config/confirm_change.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
@@ -90,7 +91,8 @@ Result<Json::Value> read_about_users(
     if (!local) {
         return answer;
     }
-    (*local)["warnings"].append("this output is based on the files on this host: " + answer.error().message);
+    (*local)["warnings"].append("this output is based on the files on this host: " +
+                                answer.error().message);
     return local;
 }
 
@@ -160,17 +162,12 @@ int report(Terminal& terminal, const Result<std::string>& done) {
     return kExitDone;
 }
 
-int run_user_list(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto folder = find_cluster(choice.name, choice.dir);
-    auto answer = folder ? read_about_users(choice, *folder,
-                                            {.path = "/v1/users"}, list_users)
-                         : std::unexpected(folder.error());
-    if (!answer) {
-        return report_error(terminal, answer.error());
-    }
+Result<int> run_user_list(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    TRY(const auto folder, find_cluster(choice.name, choice.dir));
+    TRY(auto answer, read_about_users(choice, folder, {.path = "/v1/users"}, list_users));
     Json::Value warnings;
-    answer->removeMember("warnings", &warnings);
-    print(*answer, read.output(), users_page, terminal);
+    answer.removeMember("warnings", &warnings);
+    print(answer, read.output(), users_page, terminal);
     print_user_warnings(warnings, terminal);
     return kExitDone;
 }
@@ -185,14 +182,11 @@ int run_user_rotate(const Reader& read, const ClusterChoice& choice, Terminal& t
                                                    choice, terminal));
 }
 
-int run_user_delete(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    if (const auto confirmed = confirm_irreversible(
-            fmt::format("This deletes the credentials of {}, and its clients cannot log in again.",
-                        read.argument()),
-            read.flag("yes"), terminal);
-        !confirmed) {
-        return report_error(terminal, confirmed.error());
-    }
+Result<int> run_user_delete(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    TRY_VOID(confirm_irreversible(
+        fmt::format("This deletes the credentials of {}, and its clients cannot log in again.",
+                    read.argument()),
+        read.flag("yes"), terminal));
     return report(terminal, delete_user(read.argument(), choice, terminal));
 }
 
@@ -213,7 +207,7 @@ ArgumentSpec one_user() {
 
 CommandSpec user_list_spec() {
     return {.path = "user list",
-            .run = run_user_list,
+            .run = reporting<run_user_list>,
             .summary = "List the users that can authenticate",
             .options = {output({"table", "json", "yaml"})},
             .examples = {{"ballast user list", "List all users and their credential types"}},
@@ -266,7 +260,7 @@ CommandSpec user_rotate_spec() {
 CommandSpec user_delete_spec() {
     return {
         .path = "user delete",
-        .run = run_user_delete,
+        .run = reporting<run_user_delete>,
         .summary = "Delete a user and its credentials",
         .text =
             "The command deletes the user's SCRAM credentials from Kafka and its files from the "

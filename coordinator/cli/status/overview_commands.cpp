@@ -7,6 +7,7 @@
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/client/pod_command.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
@@ -68,68 +69,48 @@ int watch_top(const Coordinator& coordinator, OutputFormat format, Terminal& ter
     return kExitDone;
 }
 
-int run_health(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto health = ask(choice, {.target = "/v1/health?catch_up=true"});
-    if (!health) {
-        return report_error(terminal, health.error());
-    }
+Result<int> run_health(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    TRY(const auto health, ask(choice, {.target = "/v1/health?catch_up=true"}));
     const Page page = [](const Json::Value& told, const Terminal& shown) {
         return suggest_for(told["cluster"].asString(), health_page(told, shown));
     };
-    print(*health, read.output(), page, terminal);
-    const auto verdict = (*health)["verdict"].asString();
+    print(health, read.output(), page, terminal);
+    const auto verdict = health["verdict"].asString();
     return verdict == "OK" ? kExitDone : verdict == "UNKNOWN" ? kExitUnreachable : kExitNo;
 }
 
-int run_top(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    if (const auto checked = check_top_options(read); !checked) {
-        return report_error(terminal, checked.error());
-    }
-    const auto coordinator = coordinator_of(choice);
-    if (!coordinator) {
-        return report_error(terminal, coordinator.error());
-    }
+Result<int> run_top(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    TRY_VOID(check_top_options(read));
+    TRY(const auto coordinator, coordinator_of(choice));
     if (read.flag("clients")) {
-        return run_top_clients(read, *coordinator, terminal);
+        return run_top_clients(read, coordinator, terminal);
     }
     if (read.flag("watch")) {
-        return watch_top(*coordinator, read.output(), terminal);
+        return watch_top(coordinator, read.output(), terminal);
     }
-    const auto nodes = ask_top(*coordinator, read.output());
+    const auto nodes = ask_top(coordinator, read.output());
     return print_or_report(nodes, read.output(), top_page, terminal);
 }
 
-int run_may_stop(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto target =
-        may_stop_target(choice, read.all_arguments(), read.text("rack").value_or(""));
-    const auto answer = target ? ask(choice, {.target = *target}) : std::unexpected(target.error());
-    if (!answer) {
-        return report_error(terminal, answer.error());
-    }
-    print(*answer, read.output(), may_stop_page, terminal);
-    const auto said = (*answer)["answer"].asString();
+Result<int> run_may_stop(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    TRY(const auto target,
+        may_stop_target(choice, read.all_arguments(), read.text("rack").value_or("")));
+    TRY(const auto answer, ask(choice, {.target = target}));
+    print(answer, read.output(), may_stop_page, terminal);
+    const auto said = answer["answer"].asString();
     return said == "yes" ? kExitDone : said == "no" ? kExitRefused : kExitUnreachable;
 }
 
-int run_dashboard(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    auto coordinator = coordinator_of(choice);
-    if (coordinator && read.flag("token-stdin")) {
-        const auto token = read_offered_token("-");
-        if (!token) {
-            return report_error(terminal, token.error());
-        }
-        coordinator->token = *token;
-        coordinator->has_named_token = false;
+Result<int> run_dashboard(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    TRY(auto coordinator, coordinator_of(choice));
+    if (read.flag("token-stdin")) {
+        TRY(coordinator.token, read_offered_token("-"));
+        coordinator.has_named_token = false;
     }
-    const auto link =
-        coordinator ? ask_coordinator(*coordinator,
-                                      {.method = "POST", .target = "/v1/login-links", .body = "{}"})
-                    : std::unexpected(coordinator.error());
-    if (!link) {
-        return report_error(terminal, link.error());
-    }
-    Json::Value answer = *link;
-    answer["url"] = url_of(*coordinator) + answer["path"].asString();
+    TRY(auto answer,
+        ask_coordinator(coordinator,
+                        {.method = "POST", .target = "/v1/login-links", .body = "{}"}));
+    answer["url"] = url_of(coordinator) + answer["path"].asString();
     const auto release = release_of(choice);
     if (release && read.output() == OutputFormat::text) {
         terminal.write_error(
@@ -146,7 +127,7 @@ int run_dashboard(const Reader& read, const ClusterChoice& choice, Terminal& ter
 
 CommandSpec health_spec() {
     return {.path = "health",
-            .run = run_health,
+            .run = reporting<run_health>,
             .summary = "Check the health of the cluster",
             .text =
                 "Prints a verdict, the findings behind it, and the nodes that are not safe to "
@@ -165,7 +146,7 @@ CommandSpec health_spec() {
 
 CommandSpec top_spec() {
     return {.path = "top",
-            .run = run_top,
+            .run = reporting<run_top>,
             .summary = "Show leaders, ISR and disk usage for each node",
             .text =
                 "Shows the leaders, partitions, ISR state and disk usage of each broker, followed "
@@ -201,7 +182,7 @@ CommandSpec top_spec() {
 
 CommandSpec may_stop_spec() {
     return {.path = "may-stop",
-            .run = run_may_stop,
+            .run = reporting<run_may_stop>,
             .summary = "Check whether nodes can be stopped safely",
             .text =
                 "Answers yes only if, with all of these nodes stopped together, every partition "
@@ -228,7 +209,7 @@ CommandSpec may_stop_spec() {
 
 CommandSpec dashboard_spec() {
     return {.path = "dashboard",
-            .run = run_dashboard,
+            .run = reporting<run_dashboard>,
             .summary = "Print a one-time login link for the dashboard",
             .text =
                 "The dashboard shows and manages nodes, topics, consumer groups, operations and "

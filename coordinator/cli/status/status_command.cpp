@@ -7,6 +7,7 @@
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/status/status_output.hpp"
@@ -131,29 +132,23 @@ int watch(OutputFormat format, const ClusterFolder& folder, Terminal& terminal) 
     return 0;
 }
 
-int run_status(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto folder = find_cluster(choice.name, choice.dir);
-    if (!folder) {
-        return report_error(terminal, folder.error());
-    }
-    if (is_attached(*folder)) {
+Result<int> run_status(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    TRY(const auto folder, find_cluster(choice.name, choice.dir));
+    if (is_attached(folder)) {
         return commands_under("top").front()->run(read, choice, terminal);
     }
     if (read.flag("watch")) {
-        return watch(read.output(), *folder, terminal);
+        return watch(read.output(), folder, terminal);
     }
-    const auto status = look(*folder, read.output());
-    if (!status) {
-        return report_error(terminal, status.error());
-    }
-    terminal.write(render_status(*status, read.output(), terminal, SystemClock().wall()));
-    return exit_code(*status);
+    TRY(const auto status, look(folder, read.output()));
+    terminal.write(render_status(status, read.output(), terminal, SystemClock().wall()));
+    return exit_code(status);
 }
 
 CommandSpec status_spec() {
     return {
         .path = "status",
-        .run = run_status,
+        .run = reporting<run_status>,
         .summary = "Show the state and address of each node",
         .text =
             "Queries all agents in parallel and waits up to 2 seconds for each. A node whose agent "

@@ -9,6 +9,7 @@
 #include "common/base/json.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
@@ -42,15 +43,12 @@ Result<Inventory> read_inventory_file(const std::string& file, Terminal& termina
     return inventory;
 }
 
-int run_export(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto inventory = exported(read.text("before").value_or(""), choice);
-    if (!inventory) {
-        return report_error(terminal, inventory.error());
-    }
+Result<int> run_export(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    TRY(const auto inventory, exported(read.text("before").value_or(""), choice));
     // The export is the result itself, without "ok", so that `ballast import` can read it.
     terminal.write_result(terminal.format() == OutputFormat::yaml
-                              ? structured_text(*inventory, OutputFormat::yaml)
-                              : to_json(*inventory, true) + "\n");
+                              ? structured_text(inventory, OutputFormat::yaml)
+                              : to_json(inventory, true) + "\n");
     return kExitDone;
 }
 
@@ -62,44 +60,38 @@ int report_postponed(const Json::Value& answer, Terminal& terminal) {
     return kExitNo;
 }
 
-int run_import(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_import(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const bool is_dry_run = read.flag("dry-run");
-    const auto wanted = read_inventory_file(read.argument(), terminal);
-    if (!wanted) {
-        return report_error(terminal, wanted.error());
-    }
+    TRY(const auto wanted, read_inventory_file(read.argument(), terminal));
     AdminCall call{.method = "POST", .path = "/v1/plan/import"};
-    call.body["inventory"] = to_json_value(*wanted);
+    call.body["inventory"] = to_json_value(wanted);
     if (read.flag("without-acls")) {
         call.body["inventory"].removeMember("acls");
     }
     call.body["prune"] = read.flag("prune");
-    const auto plan = call_all_pages(choice, call,
-                                     {"summary", "losses", "effects", "postponed",
-                                      "changes.create_topics", "changes.alter_topics"});
-    if (!plan) {
-        return report_error(terminal, plan.error());
-    }
+    TRY(const auto plan, call_all_pages(choice, call,
+                                        {"summary", "losses", "effects", "postponed",
+                                         "changes.create_topics", "changes.alter_topics"}));
     std::string page;
-    for (const auto& line : (*plan)["summary"]) {
+    for (const auto& line : plan["summary"]) {
         page += printable(line.asString()) + "\n";
     }
-    const bool matches = page.empty() && (*plan)["warnings"].empty();
+    const bool matches = page.empty() && plan["warnings"].empty();
     terminal.write(matches ? "the cluster already matches the file\n" : page);
-    terminal.result()["changes"] = (*plan)["changes"];
+    terminal.result()["changes"] = plan["changes"];
     terminal.result()["dry_run"] = is_dry_run;
     terminal.result()["applied"] = false;
-    terminal.result()["warnings"] = (*plan)["warnings"];
-    terminal.result()["losses"] = (*plan)["losses"];
-    print_each_warning(terminal, (*plan)["warnings"]);
-    print_each_warning(terminal, (*plan)["losses"]);
+    terminal.result()["warnings"] = plan["warnings"];
+    terminal.result()["losses"] = plan["losses"];
+    print_each_warning(terminal, plan["warnings"]);
+    print_each_warning(terminal, plan["losses"]);
     if (is_dry_run) {
         return kExitDone;
     }
-    if (!(*plan)["has_changes"].asBool()) {
-        return report_postponed(*plan, terminal);
+    if (!plan["has_changes"].asBool()) {
+        return report_postponed(plan, terminal);
     }
-    if (weakens_security(*plan) && !read.flag("allow-less-security")) {
+    if (weakens_security(plan) && !read.flag("allow-less-security")) {
         return report_error(
             terminal,
             {ErrorKind::refused,
@@ -108,21 +100,21 @@ int run_import(const Reader& read, const ClusterChoice& choice, Terminal& termin
              "LESS_SECURITY"},
             "add --without-acls to import everything else, or --allow-less-security to accept it");
     }
-    const auto harm = harm_to_confirm(*plan);
+    const auto harm = harm_to_confirm(plan);
     if (!harm.empty() && !read.flag("yes") && !terminal.confirm(harm, "yes")) {
         return report_error(terminal,
                             {ErrorKind::refused, "not confirmed: nothing was changed", {}},
                             "type yes at the prompt, or pass --yes");
     }
     call.path = "/v1/import";
-    accept_losses(call.body, *plan, read.flag("yes"));
+    accept_losses(call.body, plan, read.flag("yes"));
     const auto done = call_all_pages(choice, call, {"postponed"});
     if (!done) {
         return report_error(
             terminal, done.error(),
             "the changes made so far remain; run the same command again to continue");
     }
-    print_new_warnings(terminal, *plan, *done);
+    print_new_warnings(terminal, plan, *done);
     terminal.result()["applied"] = true;
     terminal.write((*done)["postponed"].empty() ? "done\n" : "");
     return report_postponed(*done, terminal);
@@ -130,7 +122,7 @@ int run_import(const Reader& read, const ClusterChoice& choice, Terminal& termin
 
 CommandSpec export_inventory_spec() {
     return {.path = "export",
-            .run = run_export,
+            .run = reporting<run_export>,
             .summary = "Export topics, configs, quotas and ACLs as JSON",
             .text =
                 "Prints the metadata that Kafka stores, without records, internal topics, "
@@ -151,7 +143,7 @@ CommandSpec export_inventory_spec() {
 CommandSpec import_inventory_spec() {
     return {
         .path = "import",
-        .run = run_import,
+        .run = reporting<run_import>,
         .summary = "Restore topics, configs, quotas and ACLs",
         .text =
             "Compares FILE with the cluster, shows the differences and applies them. Missing "

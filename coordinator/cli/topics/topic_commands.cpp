@@ -9,6 +9,7 @@
 #include "coordinator/admin/topics/refusals.hpp"
 #include "coordinator/admin/topics/topic_json.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
@@ -82,7 +83,7 @@ Json::Value topic_request(const Reader& read) {
     return body;
 }
 
-int run_topic_create(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_topic_create(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto& name = read.argument();
     auto body = topic_request(read);
     body["name"] = name;
@@ -90,32 +91,24 @@ int run_topic_create(const Reader& read, const ClusterChoice& choice, Terminal& 
     if (const auto factor = read.integer("replication-factor")) {
         body["replication_factor"] = *factor;
     }
-    const auto answer = call_admin(choice, {.method = "POST", .path = "/v1/topics", .body = body});
-    if (!answer) {
-        return report_error(terminal, answer.error());
-    }
-    print_each_warning(terminal, (*answer)["warnings"]);
+    TRY(const auto answer,
+        call_admin(choice, {.method = "POST", .path = "/v1/topics", .body = body}));
+    print_each_warning(terminal, answer["warnings"]);
     report_change(terminal, read.output(), name, "created",
-                  (*answer)["created"].asBool() ? "" : "already exists");
+                  answer["created"].asBool() ? "" : "already exists");
     return kExitDone;
 }
 
-int run_topic_list(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_topic_list(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto trouble = read_trouble(read);
     if (trouble.any()) {
-        const auto topics = troubled_topics(trouble, choice);
-        if (!topics) {
-            return report_error(terminal, topics.error());
-        }
-        terminal.write(render_troubled_topics(*topics, read.output(), terminal));
+        TRY(const auto topics, troubled_topics(trouble, choice));
+        terminal.write(render_troubled_topics(topics, read.output(), terminal));
         return 0;
     }
-    const auto list = call_all_pages(choice, {.path = "/v1/topic-list"}, {"topics"});
-    if (!list) {
-        return report_error(terminal, list.error());
-    }
-    print_each_warning(terminal, (*list)["warnings"]);
-    terminal.write(render_topics(*list, read.output(), terminal));
+    TRY(const auto list, call_all_pages(choice, {.path = "/v1/topic-list"}, {"topics"}));
+    print_each_warning(terminal, list["warnings"]);
+    terminal.write(render_topics(list, read.output(), terminal));
     return 0;
 }
 
@@ -128,23 +121,22 @@ Result<Json::Value> measured_groups(const ClusterChoice& choice, const std::stri
     return ask_coordinator(coordinator, {.target = target}, std::chrono::seconds{1});
 }
 
-int run_topic_describe(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_topic_describe(const Reader& read, const ClusterChoice& choice,
+                               Terminal& terminal) {
     const auto trouble = read_trouble(read);
-    auto topic = call_admin(
-        choice, {.path = "/v1/topics/" + read.argument(),
-                 .query = {{"under_replicated", fmt::to_string(trouble.under_replicated)},
-                           {"at_min_isr", fmt::to_string(trouble.at_min_isr)},
-                           {"unavailable", fmt::to_string(trouble.unavailable)}}});
-    if (!topic) {
-        return report_error(terminal, topic.error());
-    }
-    print_each_warning(terminal, (*topic)["warnings"]);
+    TRY(auto topic,
+        call_admin(choice,
+                   {.path = "/v1/topics/" + read.argument(),
+                    .query = {{"under_replicated", fmt::to_string(trouble.under_replicated)},
+                              {"at_min_isr", fmt::to_string(trouble.at_min_isr)},
+                              {"unavailable", fmt::to_string(trouble.unavailable)}}}));
+    print_each_warning(terminal, topic["warnings"]);
     if (auto groups = measured_groups(choice, read.argument());
         groups && !(*groups)["age_seconds"].isNull()) {
-        (*topic)["groups"] = std::move((*groups)["items"]);
+        topic["groups"] = std::move((*groups)["items"]);
     }
-    terminal.write(render_topic(*topic, read.output(), terminal));
-    if (const auto problem = (*topic)["config_error"].asString(); !problem.empty()) {
+    terminal.write(render_topic(topic, read.output(), terminal));
+    if (const auto problem = topic["config_error"].asString(); !problem.empty()) {
         print_warning(terminal, problem);
         return kExitUnreachable;
     }
@@ -178,15 +170,12 @@ Result<bool> confirm_deletion(const Reader& read, const ClusterChoice& choice, A
                             name);
 }
 
-int run_topic_delete(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_topic_delete(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto& name = read.argument();
     AdminCall call{.method = "DELETE", .path = "/v1/topics/" + name, .query = {{"confirm", name}}};
-    const auto confirmed =
-        read.flag("yes") ? Result<bool>(true) : confirm_deletion(read, choice, call, terminal);
+    TRY(const auto confirmed,
+        read.flag("yes") ? Result<bool>(true) : confirm_deletion(read, choice, call, terminal));
     if (!confirmed) {
-        return report_error(terminal, confirmed.error());
-    }
-    if (!*confirmed) {
         return report_error(terminal,
                             {ErrorKind::refused, "not confirmed: nothing was deleted", {}},
                             "type the topic's name at the prompt, or pass --yes");
@@ -194,11 +183,8 @@ int run_topic_delete(const Reader& read, const ClusterChoice& choice, Terminal& 
     if (read.flag("allow-internal")) {
         call.query["allow_internal"] = "true";
     }
-    const auto answer = call_admin(choice, call);
-    if (!answer) {
-        return report_error(terminal, answer.error());
-    }
-    print_each_warning(terminal, (*answer)["warnings"]);
+    TRY(const auto answer, call_admin(choice, call));
+    print_each_warning(terminal, answer["warnings"]);
     report_change(terminal, read.output(), name, "deleted");
     return 0;
 }
@@ -213,7 +199,7 @@ OptionSpec allow_internal(std::string_view help) {
 CommandSpec topic_create_spec() {
     return {
         .path = "topic create",
-        .run = run_topic_create,
+        .run = reporting<run_topic_create>,
         .summary = "Create a topic",
         .text = "The broker defaults apply to everything that you do not specify.",
         .arguments = {{.value = value(ValueKind::topic, "NAME"), .help = "Name of the topic"}},
@@ -263,7 +249,7 @@ std::vector<OptionSpec> trouble_options(std::vector<OptionSpec> more) {
 
 CommandSpec topic_list_spec() {
     return {.path = "topic list",
-            .run = run_topic_list,
+            .run = reporting<run_topic_list>,
             .summary = "List topics",
             .text =
                 "The table has one row for each topic, and internal topics are marked. With a "
@@ -279,7 +265,7 @@ CommandSpec topic_list_spec() {
 
 CommandSpec topic_describe_spec() {
     return {.path = "topic describe",
-            .run = run_topic_describe,
+            .run = reporting<run_topic_describe>,
             .summary = "Show a topic's partitions, replicas and settings",
             .text =
                 "Partitions that have no leader or have out-of-sync replicas are marked. Each "
@@ -299,7 +285,7 @@ CommandSpec topic_describe_spec() {
 CommandSpec topic_delete_spec() {
     return {
         .path = "topic delete",
-        .run = run_topic_delete,
+        .run = reporting<run_topic_delete>,
         .summary = "Delete a topic and its records",
         .text =
             "The command asks you to confirm by typing the topic's name. An internal topic, such "

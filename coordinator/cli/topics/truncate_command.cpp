@@ -7,7 +7,7 @@
 #include "common/base/display_width.hpp"
 #include "common/base/plural.hpp"
 #include "coordinator/admin/topics/refusals.hpp"
-#include "coordinator/cli/output/errors.hpp"
+#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
 
@@ -67,38 +67,34 @@ Result<void> apply_truncation(const Reader& read, const ClusterChoice& choice,
     return {};
 }
 
-int run_topic_truncate(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_topic_truncate(const Reader& read, const ClusterChoice& choice,
+                               Terminal& terminal) {
     const auto& name = read.argument();
-    auto plan = call_admin(choice, {.method = "POST",
-                                    .path = fmt::format("/v1/plan/topics/{}/truncate", name),
-                                    .body = truncation_plan_request(read)});
-    if (!plan) {
-        return report_error(terminal, plan.error());
-    }
+    TRY(auto plan, call_admin(choice, {.method = "POST",
+                                       .path = fmt::format("/v1/plan/topics/{}/truncate", name),
+                                       .body = truncation_plan_request(read)}));
     const bool is_text = read.output() == OutputFormat::text;
-    const bool is_empty = (*plan)["offsets"].empty();
+    const bool is_empty = plan["offsets"].empty();
     if (is_text) {
         terminal.write(is_empty ? fmt::format("topic {} has no records to delete\n", name)
-                                : truncation_preview(*plan));
+                                : truncation_preview(plan));
     }
-    print_each_warning(terminal, (*plan)["warnings"]);
+    print_each_warning(terminal, plan["warnings"]);
     if (!is_empty && !read.flag("dry-run")) {
-        if (const auto done = apply_truncation(read, choice, *plan, terminal); !done) {
-            return report_error(terminal, done.error());
-        }
-        (*plan)["truncated"] = true;
+        TRY_VOID(apply_truncation(read, choice, plan, terminal));
+        plan["truncated"] = true;
     }
     if (!is_text) {
         terminal.write(structured_text(
-            pick_members(*plan, {"topic", "truncated", "records", "bytes", "offsets", "groups",
-                                 "space", "unchecked_records", "emptied_partitions"}),
+            pick_members(plan, {"topic", "truncated", "records", "bytes", "offsets", "groups",
+                                "space", "unchecked_records", "emptied_partitions"}),
             read.output()));
     } else if (!is_empty) {
         terminal.write(fmt::format("topic {} {}truncated\n{}\n", name,
                                    read.flag("dry-run") ? "would be " : "",
-                                   printable((*plan)["space"].asString())));
+                                   printable(plan["space"].asString())));
     }
-    if ((*plan)["is_unfinished"].asBool() && !read.flag("dry-run")) {
+    if (plan["is_unfinished"].asBool() && !read.flag("dry-run")) {
         print_problem(terminal, "not all records before that time were deleted; see the warning");
         return kExitNo;
     }
@@ -110,7 +106,7 @@ int run_topic_truncate(const Reader& read, const ClusterChoice& choice, Terminal
 CommandSpec topic_truncate_spec() {
     return {
         .path = "topic truncate",
-        .run = run_topic_truncate,
+        .run = reporting<run_topic_truncate>,
         .summary = "Delete all records, or those before a time or offset",
         .text =
             "The command shows how many records it deletes and which groups have not read them, "
