@@ -6,6 +6,7 @@
 #include <array>
 #include <span>
 
+#include "common/kafka/codec.hpp"
 #include "common/kafka/outcomes.hpp"
 
 namespace ballast::kafka {
@@ -43,22 +44,18 @@ std::span<const std::string_view> words_of(AclPart part) {
     return kWords.at(static_cast<std::size_t>(part));
 }
 
-void write_acl(Writer& body, const Acl& acl) {
-    body.int8(acl.resource);
-    body.compact_string(acl.name);
-    body.int8(acl.pattern);
-    body.compact_string(acl.principal);
-    body.compact_string(acl.host);
-    body.int8(acl.operation);
-    body.int8(acl.permission);
-    body.no_tags();
-}
-
 std::string encode_all(const std::vector<Acl>& acls) {
     Writer body;
-    body.compact_elements(acls, [&](const Acl& acl) { write_acl(body, acl); });
-    body.no_tags();
-    return body.take();
+    write_structs(body, acls, [&](const Acl& acl) {
+        body.int8(acl.resource);
+        body.compact_string(acl.name);
+        body.int8(acl.pattern);
+        body.compact_string(acl.principal);
+        body.compact_string(acl.host);
+        body.int8(acl.operation);
+        body.int8(acl.permission);
+    });
+    return finish_request(body);
 }
 
 std::vector<Acl> acls_of_resource(Reader& reader) {
@@ -66,17 +63,14 @@ std::vector<Acl> acls_of_resource(Reader& reader) {
     of_all.resource = reader.int8();
     of_all.name = reader.compact_string();
     of_all.pattern = reader.int8();
-    auto acls = reader.compact_elements(5, [&](Reader& one) {
+    return read_structs(reader, 5, [&](Reader& one) {
         auto acl = of_all;
         acl.principal = one.compact_string();
         acl.host = one.compact_string();
         acl.operation = one.int8();
         acl.permission = one.int8();
-        one.skip_tags();
         return acl;
     });
-    reader.skip_tags();
-    return acls;
 }
 
 }  // namespace
@@ -105,17 +99,14 @@ std::string encode_describe_acls() {
     body.compact_nullable_string(std::nullopt);
     body.int8(kAny);
     body.int8(kAny);
-    body.no_tags();
-    return body.take();
+    return finish_request(body);
 }
 
 Result<std::optional<std::vector<Acl>>> decode_describe_acls(std::string_view body) {
-    Reader reader(body);
-    reader.int32();  // throttle time
+    auto reader = begin_response(body);
     const auto outcome = read_outcome(reader);
-    const auto resources = reader.compact_elements(4, acls_of_resource);
-    reader.skip_tags();
-    TRY_VOID(reader.finish("DescribeAcls"));
+    const auto resources = read_structs(reader, 4, acls_of_resource);
+    TRY_VOID(finish_response(reader, "DescribeAcls"));
     if (outcome.error == kSecurityDisabled) {
         return std::nullopt;
     }
@@ -132,11 +123,7 @@ std::string encode_create_acls(const std::vector<Acl>& acls) {
 }
 
 Result<void> decode_create_acls(std::string_view body) {
-    return decode_outcomes(body, "CreateAcls", 4, [](Reader& one) {
-        auto outcome = read_outcome(one);
-        one.skip_tags();
-        return outcome;
-    });
+    return decode_outcomes(body, "CreateAcls", 4, read_outcome);
 }
 
 // Each is a filter that fits but itself.
@@ -147,7 +134,7 @@ std::string encode_delete_acls(const std::vector<Acl>& acls) {
 Result<void> decode_delete_acls(std::string_view body) {
     return decode_outcomes(body, "DeleteAcls", 5, [](Reader& one) {
         auto outcome = read_outcome(one);
-        const auto deleted = one.compact_elements(11, [](Reader& match) {
+        const auto deleted = read_structs(one, 11, [](Reader& match) {
             auto what = read_outcome(match);
             match.int8();
             match.compact_string();
@@ -156,10 +143,8 @@ Result<void> decode_delete_acls(std::string_view body) {
             match.compact_string();
             match.int8();
             match.int8();
-            match.skip_tags();
             return what;
         });
-        one.skip_tags();
         const auto failed =
             std::ranges::find_if(deleted, [](const Outcome& what) { return what.error != 0; });
         return outcome.error == 0 && failed != deleted.end() ? *failed : outcome;

@@ -1,6 +1,7 @@
 #include "common/kafka/broker_fence.hpp"
 
 #include "common/kafka/api.hpp"
+#include "common/kafka/codec.hpp"
 #include "common/kafka/metadata_log.hpp"
 #include "common/kafka/wire.hpp"
 
@@ -19,14 +20,13 @@ Result<std::optional<BrokerRegistration>> find_registration(std::string_view bat
             fields.boolean();  // whether it is migrating from ZooKeeper
         }
         fields.uuid();  // incarnation ID
-        found = {.epoch = fields.int64(), .hosts = fields.compact_elements(7, [](Reader& listener) {
-                     listener.compact_string();  // name
-                     auto host = listener.compact_string();
-                     listener.int16();  // port
-                     listener.int16();  // security protocol
-                     listener.skip_tags();
-                     return host;
-                 })};
+        found = {.epoch = fields.int64(), .hosts = read_structs(fields, 7, [](Reader& listener) {
+                                              listener.compact_string();  // name
+                                              auto host = listener.compact_string();
+                                              listener.int16();  // port
+                                              listener.int16();  // security protocol
+                                              return host;
+                                          })};
     }));
     return found;
 }
@@ -38,19 +38,16 @@ std::string encode_fence_broker(std::int32_t broker, std::int64_t epoch) {
     body.int64(-1);       // metadata offset
     body.boolean(true);   // want fence
     body.boolean(false);  // want shutdown
-    body.no_tags();
-    return body.take();
+    return finish_request(body);
 }
 
 Result<bool> decode_fence_broker(std::string_view body) {
-    Reader reader(body);
-    reader.int32();  // throttle time
+    auto reader = begin_response(body);
     const auto error = reader.int16();
     reader.boolean();  // is caught up
     const bool is_fenced = reader.boolean();
     reader.boolean();  // should shut down
-    reader.skip_tags();
-    TRY_VOID(reader.finish("BrokerHeartbeat"));
+    TRY_VOID(finish_response(reader, "BrokerHeartbeat"));
     TRY_VOID(check_error(error, {}));
     return is_fenced;
 }

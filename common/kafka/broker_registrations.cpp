@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "common/kafka/api.hpp"
+#include "common/kafka/codec.hpp"
 #include "common/kafka/outcomes.hpp"
 
 namespace ballast::kafka {
@@ -13,11 +14,9 @@ namespace {
 
 Result<bool> decode_unregistration(std::string_view body, std::string_view request,
                                    std::int16_t not_registered) {
-    Reader reader(body);
-    reader.int32();  // throttle time
+    auto reader = begin_response(body);
     const auto [error, message] = read_outcome(reader);
-    reader.skip_tags();
-    TRY_VOID(reader.finish(request));
+    TRY_VOID(finish_response(reader, request));
     if (error == not_registered) {
         return false;
     }
@@ -33,20 +32,18 @@ std::string encode_describe_fenced_brokers() {
     body.boolean(false);  // authorized operations
     body.int8(kBrokerEndpoints);
     body.boolean(true);  // include fenced brokers
-    body.no_tags();
-    return body.take();
+    return finish_request(body);
 }
 
 Result<std::vector<std::int32_t>> decode_fenced_brokers(std::string_view body) {
-    Reader reader(body);
-    reader.int32();  // throttle time
+    auto reader = begin_response(body);
     const auto error = reader.int16();
     const auto message = reader.compact_nullable_string().value_or("");
     reader.int8();            // endpoint type
     reader.compact_string();  // cluster ID
     reader.int32();           // controller
     std::vector<std::int32_t> fenced;
-    for (auto left = reader.compact_array(12); left > 0 && !reader.failed(); --left) {
+    for_each_struct(reader, 12, [&] {
         const auto id = reader.int32();
         reader.compact_string();         // host
         reader.int32();                  // port
@@ -54,11 +51,9 @@ Result<std::vector<std::int32_t>> decode_fenced_brokers(std::string_view body) {
         if (reader.boolean()) {
             fenced.push_back(id);
         }
-        reader.skip_tags();
-    }
+    });
     reader.int32();  // authorized operations
-    reader.skip_tags();
-    TRY_VOID(reader.finish("DescribeCluster"));
+    TRY_VOID(finish_response(reader, "DescribeCluster"));
     TRY_VOID(check_error(error, message));
     return fenced;
 }
@@ -66,8 +61,7 @@ Result<std::vector<std::int32_t>> decode_fenced_brokers(std::string_view body) {
 std::string encode_unregister_broker(std::int32_t broker) {
     Writer body;
     body.int32(broker);
-    body.no_tags();
-    return body.take();
+    return finish_request(body);
 }
 
 Result<bool> decode_unregister_broker(std::string_view body) {

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/kafka/codec.hpp"
 #include "common/kafka/outcomes.hpp"
 
 namespace ballast::kafka {
@@ -14,28 +15,25 @@ namespace {
 std::pair<std::string, std::optional<std::string>> read_part(Reader& reader) {
     auto type = reader.compact_string();
     auto name = reader.compact_nullable_string();
-    reader.skip_tags();
     return {std::move(type), std::move(name)};
 }
 
 QuotaEntity read_entity(Reader& reader) {
-    const auto parts = reader.compact_elements(3, read_part);
+    const auto parts = read_structs(reader, 3, read_part);
     return {parts.begin(), parts.end()};
 }
 
 std::pair<std::string, double> read_value(Reader& reader) {
     auto name = reader.compact_string();
     const auto value = reader.float64();
-    reader.skip_tags();
     return {std::move(name), value};
 }
 
 ClientQuota read_quota(Reader& reader) {
     ClientQuota quota;
     quota.entity = read_entity(reader);
-    const auto values = reader.compact_elements(10, read_value);
+    const auto values = read_structs(reader, 10, read_value);
     quota.values = {values.begin(), values.end()};
-    reader.skip_tags();
     return quota;
 }
 
@@ -45,17 +43,14 @@ std::string encode_describe_client_quotas() {
     Writer body;
     body.compact_array(0);  // whatever their entity
     body.boolean(false);
-    body.no_tags();
-    return body.take();
+    return finish_request(body);
 }
 
 Result<std::vector<ClientQuota>> decode_describe_client_quotas(std::string_view body) {
-    Reader reader(body);
-    reader.int32();  // throttle time
+    auto reader = begin_response(body);
     const auto outcome = read_outcome(reader);
-    auto quotas = reader.compact_elements(3, read_quota);
-    reader.skip_tags();
-    TRY_VOID(reader.finish("DescribeClientQuotas"));
+    auto quotas = read_structs(reader, 3, read_quota);
+    TRY_VOID(finish_response(reader, "DescribeClientQuotas"));
     TRY_VOID(check_error(outcome.error, outcome.message));
     return quotas;
 }
@@ -63,28 +58,24 @@ Result<std::vector<ClientQuota>> decode_describe_client_quotas(std::string_view 
 std::string encode_alter_client_quotas(const AlterClientQuotas& request) {
     Writer body;
     body.compact_array(1);
-    body.compact_elements(request.entity, [&](const auto& part) {
+    write_structs(body, request.entity, [&](const auto& part) {
         body.compact_string(part.first);
         body.compact_nullable_string(part.second);
-        body.no_tags();
     });
-    body.compact_elements(request.changes, [&](const QuotaChange& change) {
+    write_structs(body, request.changes, [&](const QuotaChange& change) {
         body.compact_string(change.name);
         body.float64(change.value.value_or(0));
         body.boolean(!change.value);
-        body.no_tags();
     });
     body.no_tags();
     body.boolean(request.validate_only);
-    body.no_tags();
-    return body.take();
+    return finish_request(body);
 }
 
 Result<void> decode_alter_client_quotas(std::string_view body) {
     return decode_outcomes(body, "AlterClientQuotas", 5, [](Reader& one) {
         auto outcome = read_outcome(one);
         read_entity(one);
-        one.skip_tags();
         return outcome;
     });
 }

@@ -1,6 +1,8 @@
 // Source: CreatePartitionsRequest.json and CreatePartitionsResponse.json of Kafka 3.9.
 #include "common/kafka/create_partitions.hpp"
 
+#include "common/kafka/codec.hpp"
+
 namespace ballast::kafka {
 
 std::string encode_create_partitions(const CreatePartitions& request) {
@@ -11,32 +13,22 @@ std::string encode_create_partitions(const CreatePartitions& request) {
     if (request.assignments.empty()) {
         body.compact_array(std::nullopt);
     } else {
-        body.compact_elements(request.assignments, [&](const std::vector<std::int32_t>& replicas) {
+        write_structs(body, request.assignments, [&](const std::vector<std::int32_t>& replicas) {
             body.compact_int32s(replicas);
-            body.no_tags();
         });
     }
     body.no_tags();
     body.timeout(request.timeout);
     body.boolean(request.validate_only);
-    body.no_tags();
-    return body.take();
+    return finish_request(body);
 }
 
 Result<std::vector<CreatedPartitions>> decode_create_partitions(std::string_view body) {
-    Reader reader(body);
-    reader.int32();  // throttle time
-    auto topics = reader.compact_elements(5, [](Reader& from) {
-        CreatedPartitions created;
-        created.topic = from.compact_string();
-        created.error = from.int16();
-        created.message = from.compact_nullable_string().value_or("");
-        from.skip_tags();
-        return created;
+    return decode_structs(body, "CreatePartitions", 5, [](Reader& from) {
+        return CreatedPartitions{.topic = from.compact_string(),
+                                 .error = from.int16(),
+                                 .message = from.compact_nullable_string().value_or("")};
     });
-    reader.skip_tags();
-    TRY_VOID(reader.finish("CreatePartitions"));
-    return topics;
 }
 
 }  // namespace ballast::kafka

@@ -1,6 +1,8 @@
 // Source: Kafka's DeleteRecordsRequest.json and DeleteRecordsResponse.json.
 #include "common/kafka/delete_records.hpp"
 
+#include "common/kafka/codec.hpp"
+
 namespace ballast::kafka {
 
 std::string encode_delete_records(std::string_view topic,
@@ -9,21 +11,18 @@ std::string encode_delete_records(std::string_view topic,
     Writer body;
     body.compact_array(1);
     body.compact_string(topic);
-    body.compact_elements(offsets, [&](const auto& entry) {
+    write_structs(body, offsets, [&](const auto& entry) {
         body.int32(entry.first);
         body.int64(entry.second);
-        body.no_tags();
     });
     body.no_tags();
     body.timeout(timeout);
-    body.no_tags();
-    return body.take();
+    return finish_request(body);
 }
 
 Result<std::vector<PartitionResult>> decode_delete_records(std::string_view body) {
-    Reader reader(body);
+    auto reader = begin_response(body);
     std::vector<PartitionResult> results;
-    reader.int32();  // throttle time
     read_partitions_by_topic(reader, 15, [&](const std::string& topic) {
         auto& result = results.emplace_back();
         result.topic = topic;
@@ -31,9 +30,7 @@ Result<std::vector<PartitionResult>> decode_delete_records(std::string_view body
         reader.int64();  // low watermark
         result.error = reader.int16();
     });
-    reader.skip_tags();
-    TRY_VOID(reader.finish("DeleteRecords"));
-    return results;
+    return finish_response(reader, "DeleteRecords", std::move(results));
 }
 
 }  // namespace ballast::kafka

@@ -1,18 +1,17 @@
 // Source: DeleteTopicsRequest.json and DeleteTopicsResponse.json of Kafka 3.9.
 #include "common/kafka/delete_topics.hpp"
 
+#include "common/kafka/codec.hpp"
+
 namespace ballast::kafka {
 
 namespace {
 
 DeletedTopic read_deleted_topic(Reader& reader) {
-    DeletedTopic topic;
-    topic.name = reader.compact_nullable_string().value_or("");
-    topic.id = reader.uuid();
-    topic.error = reader.int16();
-    topic.message = reader.compact_nullable_string().value_or("");
-    reader.skip_tags();
-    return topic;
+    return {.name = reader.compact_nullable_string().value_or(""),
+            .id = reader.uuid(),
+            .error = reader.int16(),
+            .message = reader.compact_nullable_string().value_or("")};
 }
 
 }  // namespace
@@ -31,17 +30,11 @@ std::string encode_delete_topics(const DeleteTopics& request) {
         body.no_tags();
     }
     body.timeout(request.timeout);
-    body.no_tags();
-    return body.take();
+    return finish_request(body);
 }
 
 Result<std::vector<DeletedTopic>> decode_delete_topics(std::string_view body) {
-    Reader reader(body);
-    reader.int32();  // throttle time
-    auto topics = reader.compact_elements(21, read_deleted_topic);
-    reader.skip_tags();
-    TRY_VOID(reader.finish("DeleteTopics"));
-    return topics;
+    return decode_structs(body, "DeleteTopics", 21, read_deleted_topic);
 }
 
 }  // namespace ballast::kafka

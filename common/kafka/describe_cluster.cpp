@@ -1,12 +1,13 @@
 // Source: DescribeClusterRequest.json and DescribeClusterResponse.json of Kafka 3.9.
 #include "common/kafka/describe_cluster.hpp"
 
+#include "common/kafka/codec.hpp"
+
 namespace ballast::kafka {
 
 Result<ClusterDescription> decode_describe_controllers(std::string_view body) {
-    Reader reader(body);
+    auto reader = begin_response(body);
     ClusterDescription cluster;
-    reader.int32();  // throttle time
     cluster.error = reader.int16();
     cluster.message = reader.compact_nullable_string().value_or("");
     reader.int8();  // the type of endpoint
@@ -14,9 +15,7 @@ Result<ClusterDescription> decode_describe_controllers(std::string_view body) {
     cluster.controller_id = reader.int32();
     cluster.brokers = reader.compact_elements(11, read_broker);
     reader.int32();  // authorized operations, not asked for
-    reader.skip_tags();
-    TRY_VOID(reader.finish("DescribeCluster"));
-    return cluster;
+    return finish_response(reader, "DescribeCluster", std::move(cluster));
 }
 
 std::string encode_describe_controllers() {
@@ -24,8 +23,7 @@ std::string encode_describe_controllers() {
     Writer body;
     body.boolean(false);  // authorized operations
     body.int8(kControllers);
-    body.no_tags();
-    return body.take();
+    return finish_request(body);
 }
 
 }  // namespace ballast::kafka

@@ -3,31 +3,27 @@
 
 #include <utility>
 
+#include "common/kafka/codec.hpp"
+
 namespace ballast::kafka {
 
 namespace {
 
 ConfigSynonym read_synonym(Reader& reader) {
-    ConfigSynonym synonym;
-    synonym.name = reader.compact_string();
-    synonym.value = reader.compact_nullable_string();
-    synonym.source = ConfigSource{reader.int8()};
-    reader.skip_tags();
-    return synonym;
+    return {.name = reader.compact_string(),
+            .value = reader.compact_nullable_string(),
+            .source = ConfigSource{reader.int8()}};
 }
 
 ConfigEntry read_entry(Reader& reader) {
-    ConfigEntry entry;
-    entry.name = reader.compact_string();
-    entry.value = reader.compact_nullable_string();
-    entry.read_only = reader.boolean();
-    entry.source = ConfigSource{reader.int8()};
-    entry.sensitive = reader.boolean();
-    entry.synonyms = reader.compact_elements(4, read_synonym);
-    entry.type = reader.int8();
-    entry.documentation = reader.compact_nullable_string().value_or("");
-    reader.skip_tags();
-    return entry;
+    return {.name = reader.compact_string(),
+            .value = reader.compact_nullable_string(),
+            .read_only = reader.boolean(),
+            .source = ConfigSource{reader.int8()},
+            .sensitive = reader.boolean(),
+            .synonyms = read_structs(reader, 4, read_synonym),
+            .type = reader.int8(),
+            .documentation = reader.compact_nullable_string().value_or("")};
 }
 
 ResourceConfig read_resource(Reader& reader) {
@@ -36,8 +32,7 @@ ResourceConfig read_resource(Reader& reader) {
     config.message = reader.compact_nullable_string().value_or("");
     config.resource.type = ResourceType{reader.int8()};
     config.resource.name = reader.compact_string();
-    config.entries = reader.compact_elements(9, read_entry);
-    reader.skip_tags();
+    config.entries = read_structs(reader, 9, read_entry);
     return config;
 }
 
@@ -45,7 +40,7 @@ ResourceConfig read_resource(Reader& reader) {
 
 std::string encode_describe_configs(const DescribeConfigs& request) {
     Writer body;
-    body.compact_elements(request.resources, [&](const DescribeConfigs::Resource& asked) {
+    write_structs(body, request.resources, [&](const DescribeConfigs::Resource& asked) {
         body.int8(std::to_underlying(asked.resource.type));
         body.compact_string(asked.resource.name);
         if (asked.keys) {
@@ -54,21 +49,14 @@ std::string encode_describe_configs(const DescribeConfigs& request) {
         } else {
             body.compact_array(std::nullopt);
         }
-        body.no_tags();
     });
     body.boolean(request.synonyms);
     body.boolean(request.documentation);
-    body.no_tags();
-    return body.take();
+    return finish_request(body);
 }
 
 Result<std::vector<ResourceConfig>> decode_describe_configs(std::string_view body) {
-    Reader reader(body);
-    reader.int32();  // throttle time
-    auto configs = reader.compact_elements(6, read_resource);
-    reader.skip_tags();
-    TRY_VOID(reader.finish("DescribeConfigs"));
-    return configs;
+    return decode_structs(body, "DescribeConfigs", 6, read_resource);
 }
 
 }  // namespace ballast::kafka

@@ -2,6 +2,8 @@
 // ConsumerProtocolAssignment.json of Kafka 3.9.
 #include "common/kafka/describe_groups.hpp"
 
+#include "common/kafka/codec.hpp"
+
 namespace ballast::kafka {
 
 namespace {
@@ -35,7 +37,6 @@ GroupMember read_member(Reader& reader) {
     member.host = reader.compact_string();
     reader.compact_bytes();  // what it subscribes to
     member.assigned = read_assignment(reader.compact_bytes());
-    reader.skip_tags();
     return member;
 }
 
@@ -46,14 +47,13 @@ DescribedGroup read_group(Reader& reader) {
     group.state = reader.compact_string();
     group.protocol_type = reader.compact_string();
     group.protocol = reader.compact_string();
-    group.members = reader.compact_elements(7, read_member);
+    group.members = read_structs(reader, 7, read_member);
     if (group.protocol_type != "consumer") {
         for (auto& member : group.members) {
             member.assigned.reset();
         }
     }
     reader.int32();  // authorized operations
-    reader.skip_tags();
     return group;
 }
 
@@ -63,17 +63,11 @@ std::string encode_describe_groups(const std::vector<std::string>& groups) {
     Writer body;
     body.compact_elements(groups, [&](const std::string& group) { body.compact_string(group); });
     body.boolean(false);  // authorized operations
-    body.no_tags();
-    return body.take();
+    return finish_request(body);
 }
 
 Result<std::vector<DescribedGroup>> decode_describe_groups(std::string_view body) {
-    Reader reader(body);
-    reader.int32();  // throttle time
-    auto groups = reader.compact_elements(12, read_group);
-    reader.skip_tags();
-    TRY_VOID(reader.finish("DescribeGroups"));
-    return groups;
+    return decode_structs(body, "DescribeGroups", 12, read_group);
 }
 
 }  // namespace ballast::kafka

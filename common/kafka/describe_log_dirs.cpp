@@ -1,33 +1,29 @@
 // Source: DescribeLogDirsRequest.json and DescribeLogDirsResponse.json of Kafka 4.4.
 #include "common/kafka/describe_log_dirs.hpp"
 
+#include "common/kafka/codec.hpp"
+
 namespace ballast::kafka {
 
 namespace {
 
 LogDirPartition read_log_dir_partition(Reader& reader) {
-    LogDirPartition partition;
-    partition.index = reader.int32();
-    partition.bytes = reader.int64();
-    partition.offset_lag = reader.int64();
-    partition.future = reader.boolean();
-    reader.skip_tags();
-    return partition;
+    return {.index = reader.int32(),
+            .bytes = reader.int64(),
+            .offset_lag = reader.int64(),
+            .future = reader.boolean()};
 }
 
 LogDir::Topic read_log_dir_topic(Reader& reader) {
-    LogDir::Topic topic;
-    topic.name = reader.compact_string();
-    topic.partitions = reader.compact_elements(22, read_log_dir_partition);
-    reader.skip_tags();
-    return topic;
+    return {.name = reader.compact_string(),
+            .partitions = read_structs(reader, 22, read_log_dir_partition)};
 }
 
 LogDir read_log_dir(Reader& reader, std::int16_t version) {
     LogDir directory;
     directory.error = reader.int16();
     directory.path = reader.compact_string();
-    directory.topics = reader.compact_elements(3, read_log_dir_topic);
+    directory.topics = read_structs(reader, 3, read_log_dir_topic);
     if (version >= 4) {
         directory.total_bytes = reader.int64();
         directory.usable_bytes = reader.int64();
@@ -35,7 +31,6 @@ LogDir read_log_dir(Reader& reader, std::int16_t version) {
     if (version >= 5) {
         directory.is_cordoned = reader.boolean();
     }
-    reader.skip_tags();
     return directory;
 }
 
@@ -48,22 +43,18 @@ std::string encode_describe_log_dirs(const std::optional<std::vector<TopicPartit
     } else {
         body.compact_array(std::nullopt);
     }
-    body.no_tags();
-    return body.take();
+    return finish_request(body);
 }
 
 Result<LogDirs> decode_describe_log_dirs(std::int16_t version, std::string_view body) {
-    Reader reader(body);
+    auto reader = begin_response(body);
     LogDirs dirs;
-    reader.int32();  // throttle time
     if (version >= 3) {
         dirs.error = reader.int16();
     }
-    dirs.directories = reader.compact_elements(
-        5, [version](Reader& directory) { return read_log_dir(directory, version); });
-    reader.skip_tags();
-    TRY_VOID(reader.finish("DescribeLogDirs"));
-    return dirs;
+    dirs.directories = read_structs(
+        reader, 5, [version](Reader& directory) { return read_log_dir(directory, version); });
+    return finish_response(reader, "DescribeLogDirs", std::move(dirs));
 }
 
 }  // namespace ballast::kafka

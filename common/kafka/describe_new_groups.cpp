@@ -5,6 +5,8 @@
 #include <map>
 #include <utility>
 
+#include "common/kafka/codec.hpp"
+
 namespace ballast::kafka {
 namespace {
 
@@ -16,11 +18,9 @@ std::vector<std::string> read_strings(Reader& reader) {
 }
 
 std::vector<TopicPartitions> read_assigned_topics(Reader& reader) {
-    auto topics = reader.compact_elements(19, [](Reader& each) {
+    auto topics = read_structs(reader, 19, [](Reader& each) {
         each.uuid();
-        TopicPartitions topic{.topic = each.compact_string(), .partitions = each.compact_int32s()};
-        each.skip_tags();
-        return topic;
+        return TopicPartitions{.topic = each.compact_string(), .partitions = each.compact_int32s()};
     });
     reader.skip_tags();
     return topics;
@@ -52,7 +52,6 @@ GroupMember read_consumer_member(Reader& reader) {
     reader.compact_nullable_view();  // subscribed pattern
     member.assigned = read_assigned_topics(reader);
     read_assigned_topics(reader);  // target assignment
-    reader.skip_tags();
     return member;
 }
 
@@ -65,25 +64,22 @@ GroupMember read_share_member(Reader& reader) {
     member.host = reader.compact_string();
     read_strings(reader);  // subscribed topics
     member.assigned = read_assigned_topics(reader);
-    reader.skip_tags();
     return member;
 }
 
 void skip_key_values(Reader& reader) {
-    for (auto left = reader.compact_array(3); left > 0 && !reader.failed(); --left) {
+    for_each_struct(reader, 3, [&] {
         reader.compact_string();
         reader.compact_string();
-        reader.skip_tags();
-    }
+    });
 }
 
 std::vector<std::string> read_internal_topics(Reader& reader) {
-    return reader.compact_elements(9, [](Reader& each) {
+    return read_structs(reader, 9, [](Reader& each) {
         auto name = each.compact_string();
         each.int32();  // partitions
         each.int16();  // replication factor
         skip_key_values(each);
-        each.skip_tags();
         return name;
     });
 }
@@ -94,7 +90,7 @@ Topology read_topology(Reader& reader) {
         return topology;
     }
     reader.int32();  // topology epoch
-    for (auto left = reader.compact_array(6); left > 0 && !reader.failed(); --left) {
+    for_each_struct(reader, 6, [&] {
         auto& topics = topology[reader.compact_string()];
         topics = read_strings(reader);
         read_strings(reader);          // repartition sink topics
@@ -102,27 +98,23 @@ Topology read_topology(Reader& reader) {
         for (auto& topic : read_internal_topics(reader)) {
             topics.push_back(std::move(topic));
         }
-        reader.skip_tags();
-    }
+    });
     reader.skip_tags();
     return topology;
 }
 
 void skip_task_offsets(Reader& reader) {
-    for (auto left = reader.compact_array(14); left > 0 && !reader.failed(); --left) {
+    for_each_struct(reader, 14, [&] {
         reader.compact_string();
         reader.int32();
         reader.int64();
-        reader.skip_tags();
-    }
+    });
 }
 
 // The `topic` of each element is the id of a subtopology.
 std::vector<TopicPartitions> read_tasks(Reader& reader) {
-    return reader.compact_elements(3, [](Reader& each) {
-        TopicPartitions tasks{.topic = each.compact_string(), .partitions = each.compact_int32s()};
-        each.skip_tags();
-        return tasks;
+    return read_structs(reader, 3, [](Reader& each) {
+        return TopicPartitions{.topic = each.compact_string(), .partitions = each.compact_int32s()};
     });
 }
 
@@ -155,7 +147,6 @@ GroupMember read_streams_member(Reader& reader) {
     member.assigned = read_active_tasks(reader);
     read_active_tasks(reader);  // target assignment
     reader.boolean();           // whether it uses the classic protocol
-    reader.skip_tags();
     return member;
 }
 
@@ -187,18 +178,12 @@ void expand_tasks(GroupMember& member, const Topology& topology, std::size_t& bu
 template <class ReadRest>
 Result<std::vector<DescribedGroup>> decode_groups(std::string_view body, GroupType type,
                                                   std::string_view api, ReadRest read_rest) {
-    Reader reader(body);
-    reader.int32();  // throttle time
-    auto groups = reader.compact_elements(20, [&](Reader& each) {
+    return decode_structs(body, api, 20, [&](Reader& each) {
         auto group = read_group_head(each, type);
         read_rest(each, group);
         each.int32();  // authorized operations
-        each.skip_tags();
         return group;
     });
-    reader.skip_tags();
-    TRY_VOID(reader.finish(api));
-    return groups;
 }
 
 }  // namespace
@@ -207,7 +192,7 @@ Result<std::vector<DescribedGroup>> decode_consumer_group_describe(std::string_v
     return decode_groups(body, GroupType::consumer, "ConsumerGroupDescribe",
                          [](Reader& reader, DescribedGroup& group) {
                              group.protocol = reader.compact_string();
-                             group.members = reader.compact_elements(16, read_consumer_member);
+                             group.members = read_structs(reader, 16, read_consumer_member);
                          });
 }
 
@@ -215,7 +200,7 @@ Result<std::vector<DescribedGroup>> decode_share_group_describe(std::string_view
     return decode_groups(body, GroupType::share, "ShareGroupDescribe",
                          [](Reader& reader, DescribedGroup& group) {
                              group.protocol = reader.compact_string();
-                             group.members = reader.compact_elements(12, read_share_member);
+                             group.members = read_structs(reader, 12, read_share_member);
                          });
 }
 
@@ -224,7 +209,7 @@ Result<std::vector<DescribedGroup>> decode_streams_group_describe(std::string_vi
     return decode_groups(body, GroupType::streams, "StreamsGroupDescribe",
                          [&budget](Reader& reader, DescribedGroup& group) {
                              const auto topology = read_topology(reader);
-                             group.members = reader.compact_elements(28, read_streams_member);
+                             group.members = read_structs(reader, 28, read_streams_member);
                              for (auto& member : group.members) {
                                  expand_tasks(member, topology, budget);
                              }

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "common/kafka/codec.hpp"
 #include "common/kafka/outcomes.hpp"
 #include "common/kafka/topic_partitions.hpp"
 
@@ -11,8 +12,7 @@ namespace {
 
 void read_active_producers(Reader& reader, PartitionProducers& producers) {
     constexpr std::size_t kProducerBytes = 37;
-    const auto count = reader.compact_array(kProducerBytes);
-    for (std::size_t i = 0; i < count && !reader.failed(); ++i) {
+    for_each_struct(reader, kProducerBytes, [&] {
         TransactingProducer producer;
         producer.id = reader.int64();
         producer.epoch = reader.int32();
@@ -20,12 +20,11 @@ void read_active_producers(Reader& reader, PartitionProducers& producers) {
         producer.last_timestamp = reader.int64();
         reader.int32();  // coordinator epoch
         producer.start_offset = reader.int64();
-        reader.skip_tags();
         ++producers.count;
         if (producer.start_offset >= 0) {
             producers.transacting.push_back(producer);
         }
-    }
+    });
 }
 
 }  // namespace
@@ -33,16 +32,14 @@ void read_active_producers(Reader& reader, PartitionProducers& producers) {
 std::string encode_describe_producers(const std::string& topic, std::int32_t partition) {
     Writer body;
     write_topic_partitions(body, {{.topic = topic, .partitions = {partition}}});
-    body.no_tags();
-    return body.take();
+    return finish_request(body);
 }
 
 Result<PartitionProducers> decode_describe_producers(std::string_view body) {
-    Reader reader(body);
+    auto reader = begin_response(body);
     PartitionProducers producers;
     Result<void> accepted;
     std::size_t partitions = 0;
-    reader.int32();  // throttle time
     read_partitions_by_topic(reader, 9, [&](const std::string& /*topic*/) {
         ++partitions;
         reader.int32();  // partition

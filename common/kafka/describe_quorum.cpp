@@ -4,6 +4,9 @@
 #include <optional>
 #include <utility>
 
+#include "common/kafka/codec.hpp"
+#include "common/kafka/topic_partitions.hpp"
+
 namespace ballast::kafka {
 namespace {
 
@@ -20,7 +23,6 @@ QuorumReplica read_replica(Reader& reader, std::int16_t version, std::int64_t hi
     } else if (replica.log_end >= high_watermark) {
         replica.caught_up = 0;
     }
-    reader.skip_tags();
     return replica;
 }
 
@@ -44,23 +46,19 @@ void read_partition(Reader& reader, std::int16_t version, QuorumDescription& quo
     const auto read = [&](Reader& from) {
         return read_replica(from, version, quorum.high_watermark);
     };
-    quorum.voters = reader.compact_elements(kLeastReplica, read);
-    quorum.observers = reader.compact_elements(kLeastReplica, read);
-    reader.skip_tags();
+    quorum.voters = read_structs(reader, kLeastReplica, read);
+    quorum.observers = read_structs(reader, kLeastReplica, read);
 }
 
 void read_node(Reader& reader, QuorumDescription& quorum) {
     constexpr std::size_t kLeastListener = 5;
     auto& known = quorum.listeners[reader.int32()];
-    const auto listeners = reader.compact_array(kLeastListener);
-    for (std::size_t i = 0; i < listeners && !reader.failed(); ++i) {
+    for_each_struct(reader, kLeastListener, [&] {
         auto& listener = known.emplace_back();
         listener.name = reader.compact_string();
         reader.compact_string();  // host
         listener.port = static_cast<std::uint16_t>(reader.int16());
-        reader.skip_tags();
-    }
-    reader.skip_tags();
+    });
 }
 
 }  // namespace
@@ -92,8 +90,7 @@ std::string encode_describe_quorum() {
     body.int32(0);   // the partition
     body.no_tags();  // of it
     body.no_tags();  // of the topic
-    body.no_tags();
-    return body.take();
+    return finish_request(body);
 }
 
 Result<QuorumDescription> decode_describe_quorum(std::string_view body) {
@@ -105,22 +102,13 @@ Result<QuorumDescription> decode_any_describe_quorum(std::int16_t version, std::
     Reader reader(body);
     QuorumDescription quorum;
     read_error(reader, version, quorum);
-    const auto topics = reader.compact_array(3);
-    for (std::size_t i = 0; i < topics && !reader.failed(); ++i) {
-        reader.compact_string();
-        const auto partitions = reader.compact_array(kLeastPartition);
-        for (std::size_t k = 0; k < partitions && !reader.failed(); ++k) {
-            read_partition(reader, version, quorum);
-        }
-        reader.skip_tags();
+    read_partitions_by_topic(reader, kLeastPartition, [&](const std::string& /*topic*/) {
+        read_partition(reader, version, quorum);
+    });
+    if (version >= 2) {
+        for_each_struct(reader, 6, [&] { read_node(reader, quorum); });
     }
-    const auto nodes = version < 2 ? 0 : reader.compact_array(6);
-    for (std::size_t i = 0; i < nodes && !reader.failed(); ++i) {
-        read_node(reader, quorum);
-    }
-    reader.skip_tags();
-    TRY_VOID(reader.finish("DescribeQuorum"));
-    return quorum;
+    return finish_response(reader, "DescribeQuorum", std::move(quorum));
 }
 
 }  // namespace ballast::kafka

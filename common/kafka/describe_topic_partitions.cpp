@@ -1,6 +1,8 @@
 // Source: DescribeTopicPartitionsRequest.json and ...Response.json of Kafka 3.9.
 #include "common/kafka/describe_topic_partitions.hpp"
 
+#include "common/kafka/codec.hpp"
+
 namespace ballast::kafka {
 
 namespace {
@@ -21,7 +23,6 @@ EligiblePartition read_eligible_partition(Reader& reader) {
     reader.compact_int32s(eligible.eligible_leaders);
     reader.compact_int32s(eligible.last_known_eligible_leaders);
     reader.compact_int32s(partition.offline);
-    reader.skip_tags();
     return eligible;
 }
 
@@ -31,9 +32,8 @@ TopicPartitionsPage::Topic read_topic_page(Reader& reader) {
     topic.name = reader.compact_nullable_string().value_or("");
     topic.id = reader.uuid();
     topic.internal = reader.boolean();
-    topic.partitions = reader.compact_elements(20, read_eligible_partition);
+    topic.partitions = read_structs(reader, 20, read_eligible_partition);
     reader.int32();  // authorized operations
-    reader.skip_tags();
     return topic;
 }
 
@@ -52,10 +52,8 @@ std::optional<TopicCursor> read_cursor(Reader& reader) {
 
 std::string encode_describe_topic_partitions(const DescribeTopicPartitions& request) {
     Writer body;
-    body.compact_elements(request.topics, [&](std::string_view topic) {
-        body.compact_string(topic);
-        body.no_tags();
-    });
+    write_structs(body, request.topics,
+                  [&](std::string_view topic) { body.compact_string(topic); });
     body.int32(request.partition_limit);
     body.int8(request.cursor ? kPresent : kNull);
     if (request.cursor) {
@@ -63,19 +61,15 @@ std::string encode_describe_topic_partitions(const DescribeTopicPartitions& requ
         body.int32(request.cursor->partition);
         body.no_tags();
     }
-    body.no_tags();
-    return body.take();
+    return finish_request(body);
 }
 
 Result<TopicPartitionsPage> decode_describe_topic_partitions(std::string_view body) {
-    Reader reader(body);
+    auto reader = begin_response(body);
     TopicPartitionsPage page;
-    reader.int32();  // throttle time
-    page.topics = reader.compact_elements(24, read_topic_page);
+    page.topics = read_structs(reader, 24, read_topic_page);
     page.next = read_cursor(reader);
-    reader.skip_tags();
-    TRY_VOID(reader.finish("DescribeTopicPartitions"));
-    return page;
+    return finish_response(reader, "DescribeTopicPartitions", std::move(page));
 }
 
 }  // namespace ballast::kafka

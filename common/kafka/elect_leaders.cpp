@@ -3,6 +3,8 @@
 
 #include <utility>
 
+#include "common/kafka/codec.hpp"
+
 namespace ballast::kafka {
 
 std::string encode_elect_leaders(const ElectLeaders& request) {
@@ -14,19 +16,15 @@ std::string encode_elect_leaders(const ElectLeaders& request) {
         body.compact_array(std::nullopt);
     }
     body.timeout(request.timeout);
-    body.no_tags();
-    return body.take();
+    return finish_request(body);
 }
 
 Result<ElectionResults> decode_elect_leaders(std::string_view body) {
-    Reader reader(body);
+    auto reader = begin_response(body);
     ElectionResults results;
-    reader.int32();  // throttle time
     results.error = reader.int16();
     results.partitions = read_partition_results(reader);
-    reader.skip_tags();
-    TRY_VOID(reader.finish("ElectLeaders"));
-    return results;
+    return finish_response(reader, "ElectLeaders", std::move(results));
 }
 
 }  // namespace ballast::kafka

@@ -5,6 +5,7 @@
 #include <iterator>
 
 #include "common/kafka/api.hpp"
+#include "common/kafka/codec.hpp"
 
 namespace ballast::kafka {
 namespace {
@@ -72,23 +73,19 @@ std::string encode_raise_feature(const FeatureLevel& feature, std::chrono::milli
     body.int8(kUpgrade);
     body.no_tags();
     body.boolean(false);  // validate only
-    body.no_tags();
-    return body.take();
+    return finish_request(body);
 }
 
 Result<void> decode_update_features(std::string_view body) {
-    Reader reader(body);
-    reader.int32();  // throttle time
+    auto reader = begin_response(body);
     auto outcome = read_feature_error(reader);
-    for (auto left = reader.compact_array(5); left > 0 && !reader.failed(); --left) {
+    for_each_struct(reader, 5, [&] {
         reader.compact_string();
         if (auto one = read_feature_error(reader); outcome) {
             outcome = std::move(one);
         }
-        reader.skip_tags();
-    }
-    reader.skip_tags();
-    TRY_VOID(reader.finish("UpdateFeatures"));
+    });
+    TRY_VOID(finish_response(reader, "UpdateFeatures"));
     return outcome;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 #include "common/kafka/api.hpp"
+#include "common/kafka/codec.hpp"
 #include "common/kafka/decompress.hpp"
 #include "common/kafka/metadata_log.hpp"
 #include "common/kafka/wire.hpp"
@@ -118,23 +119,20 @@ std::string encode_fetch(const PartitionOffsets& from, FetchOptions options) {
     body.boolean(options.read_committed);
     body.int32(0);   // session ID
     body.int32(-1);  // session epoch
-    body.compact_elements(topics_in(from), [&](const TopicPartitions& topic) {
+    write_structs(body, topics_in(from), [&](const TopicPartitions& topic) {
         body.compact_string(topic.topic);
-        body.compact_elements(topic.partitions, [&](std::int32_t partition) {
+        write_structs(body, topic.partitions, [&](std::int32_t partition) {
             body.int32(partition);
             body.int32(-1);  // current leader epoch
             body.int64(from.at({topic.topic, partition}));
             body.int32(-1);  // last fetched epoch
             body.int64(-1);  // log start offset
             body.int32(options.bytes);
-            body.no_tags();
         });
-        body.no_tags();
     });
     body.compact_array(0);    // forgotten topics
     body.compact_string("");  // rack
-    body.no_tags();
-    return body.take();
+    return finish_request(body);
 }
 
 std::string encode_fetch(std::string_view topic, std::int32_t partition, std::int64_t offset,
@@ -165,9 +163,7 @@ Result<FetchedPartitions> decode_fetched_partitions(std::string_view body) {
                                accepted ? Result<FetchResponse>(std::move(fetched))
                                         : std::unexpected(accepted.error()));
     });
-    in.skip_tags();
-    TRY_VOID(in.finish("Fetch"));
-    return all;
+    return finish_response(in, "Fetch", std::move(all));
 }
 
 Result<FetchResponse> decode_fetch(std::string_view body) {

@@ -1,6 +1,7 @@
 // Source: FindCoordinatorRequest.json and FindCoordinatorResponse.json of Kafka 4.4.
 #include "common/kafka/find_coordinator.hpp"
 
+#include "common/kafka/codec.hpp"
 #include "common/kafka/outcomes.hpp"
 
 namespace ballast::kafka {
@@ -9,19 +10,16 @@ std::string encode_find_coordinator(std::string_view group) {
     Writer body;
     body.compact_string(group);
     body.int8(0);  // The key is a group ID.
-    body.no_tags();
-    return body.take();
+    return finish_request(body);
 }
 
 Result<std::int32_t> decode_find_coordinator(std::string_view body) {
-    Reader reader(body);
-    reader.int32();  // throttle time
+    auto reader = begin_response(body);
     const auto outcome = read_outcome(reader);
     const auto broker = reader.int32();
     reader.compact_string();  // host
     reader.int32();           // port
-    reader.skip_tags();
-    TRY_VOID(reader.finish("FindCoordinator"));
+    TRY_VOID(finish_response(reader, "FindCoordinator"));
     TRY_VOID(check_error(outcome.error, outcome.message));
     return broker;
 }

@@ -1,5 +1,5 @@
-// Source: DefaultRecordBatch of Kafka 3.9 for the batches, and the schemas SnapshotHeaderRecord,
-// KRaftVersionRecord, VotersRecord, SnapshotFooterRecord and FeatureLevelRecord for what they hold.
+// Source: the schemas SnapshotHeaderRecord, KRaftVersionRecord, VotersRecord, SnapshotFooterRecord
+// and FeatureLevelRecord of Kafka 3.9.
 #include "common/kafka/first_snapshot.hpp"
 
 #include <optional>
@@ -7,41 +7,12 @@
 #include <vector>
 
 #include "common/base/collect.hpp"
+#include "common/kafka/batch_writer.hpp"
 #include "common/kafka/metadata_log.hpp"
 #include "common/kafka/wire.hpp"
 
 namespace ballast::kafka {
 namespace {
-
-struct Record {
-    std::optional<std::string> key;
-    std::string value;
-};
-
-// Varints of record batches are zigzag: 0, -1, 1, -2, ...
-void signed_varint(Writer& out, std::int32_t value) {
-    out.unsigned_varint(static_cast<std::uint32_t>(value) << 1U ^
-                        static_cast<std::uint32_t>(value >> 31));
-}
-
-void field(Writer& out, const std::optional<std::string>& bytes) {
-    signed_varint(out, bytes ? static_cast<std::int32_t>(bytes->size()) : -1);
-    out.raw(bytes.value_or(""));
-}
-
-std::string record(const Record& content, std::int32_t offset) {
-    Writer body;
-    body.int8(0);            // attributes
-    signed_varint(body, 0);  // after the batch's time
-    signed_varint(body, offset);
-    field(body, content.key);
-    field(body, content.value);
-    signed_varint(body, 0);  // headers
-    Writer out;
-    signed_varint(out, static_cast<std::int32_t>(body.bytes().size()));
-    out.raw(body.bytes());
-    return out.take();
-}
 
 class Snapshot {
   public:
@@ -51,50 +22,32 @@ class Snapshot {
           offset_(offset),
           epoch_(epoch) {}
 
-    void add_batch(std::span<const Record> records, bool is_control) {
-        constexpr std::int16_t kControl = 0x20;
-        constexpr std::int64_t kNoProducer = -1;
-        const auto last = static_cast<std::int32_t>(records.size()) - 1;
-        Writer counted;  // all that the checksum is of
-        counted.int16(is_control ? kControl : 0);
-        counted.int32(last);
-        counted.int64(time_);  // of the first record
-        counted.int64(time_);  // of the last
-        counted.int64(kNoProducer);
-        counted.int16(-1);  // its epoch
-        counted.int32(-1);  // its sequence
-        counted.int32(last + 1);
-        for (std::size_t i = 0; i < records.size(); ++i) {
-            counted.raw(record(records[i], static_cast<std::int32_t>(i)));
-        }
-        constexpr std::size_t kBefore =
-            4 + 1 + 4;  // what the length counts and the checksum does not
-        out_.int64(offset_);
-        out_.int32(static_cast<std::int32_t>(kBefore + counted.bytes().size()));
-        out_.int32(epoch_);
-        out_.int8(2);  // the format
-        out_.int32(static_cast<std::int32_t>(crc32c(counted.bytes())));
-        out_.raw(counted.bytes());
-        offset_ += last + 1;
+    void add_batch(std::span<const NewRecord> records, bool is_control) {
+        out_.raw(encode_batch({.time_ms = time_,
+                               .first_offset = offset_,
+                               .leader_epoch = epoch_,
+                               .is_control = is_control},
+                              records));
+        offset_ += std::ssize(records);
     }
 
     std::string end() {
         Writer footer;
         footer.int16(0);
         footer.no_tags();
-        const Record record = control(ControlType::footer, footer);
+        const NewRecord record = control(ControlType::footer, footer);
         add_batch({&record, 1}, true);
         return out_.take();
     }
 
-    static Record control(ControlType type, Writer& value) {
+    static NewRecord control(ControlType type, Writer& value) {
         Writer key;
         key.int16(0);
         key.int16(std::to_underlying(type));
         return {.key = key.take(), .value = value.take()};
     }
 
-    static Record header(std::int64_t last_contained) {
+    static NewRecord header(std::int64_t last_contained) {
         Writer value;
         value.int16(0);
         value.int64(last_contained);
@@ -112,7 +65,7 @@ class Snapshot {
     Writer out_;
 };
 
-Record kraft_version() {
+NewRecord kraft_version() {
     Writer value;
     value.int16(0);
     value.int16(1);  // members can change
@@ -120,7 +73,7 @@ Record kraft_version() {
     return Snapshot::control(ControlType::kraft_version, value);
 }
 
-Record voters_record(std::span<const FirstVoter> voters, const std::string& listener) {
+NewRecord voters_record(std::span<const FirstVoter> voters, const std::string& listener) {
     Writer value;
     value.int16(0);
     value.compact_elements(voters, [&](const FirstVoter& voter) {
@@ -140,7 +93,7 @@ Record voters_record(std::span<const FirstVoter> voters, const std::string& list
     return Snapshot::control(ControlType::voters, value);
 }
 
-Record feature_record(const FeatureLevel& feature) {
+NewRecord feature_record(const FeatureLevel& feature) {
     constexpr std::uint32_t kFrame = 1;
     constexpr std::uint32_t kFeatureLevelRecord = 12;
     Writer value;
@@ -158,15 +111,15 @@ Record feature_record(const FeatureLevel& feature) {
 std::string first_voters(std::span<const FirstVoter> voters, const std::string& listener,
                          WallTime now) {
     Snapshot snapshot(now);
-    snapshot.add_batch(std::vector<Record>{Snapshot::header(snapshot.time()), kraft_version(),
-                                           voters_record(voters, listener)},
+    snapshot.add_batch(std::vector<NewRecord>{Snapshot::header(snapshot.time()), kraft_version(),
+                                              voters_record(voters, listener)},
                        true);
     return snapshot.end();
 }
 
 std::string first_features(std::span<const FeatureLevel> features, WallTime now) {
     Snapshot snapshot(now);
-    snapshot.add_batch(std::vector<Record>{Snapshot::header(0)}, true);
+    snapshot.add_batch(std::vector<NewRecord>{Snapshot::header(0)}, true);
     snapshot.add_batch(to_vector(features, feature_record), false);
     return snapshot.end();
 }
@@ -176,8 +129,8 @@ std::string sole_voter_segment(const FirstVoter& voter, const std::string& liste
                                std::span<const std::string> records, WallTime now) {
     constexpr std::size_t kRecordsPerBatch = 1000;
     Snapshot segment(now, offset, epoch);
-    segment.add_batch(std::vector<Record>{voters_record({&voter, 1}, listener)}, true);
-    std::vector<Record> batch;
+    segment.add_batch(std::vector<NewRecord>{voters_record({&voter, 1}, listener)}, true);
+    std::vector<NewRecord> batch;
     for (const auto& value : records) {
         batch.push_back({.key = std::nullopt, .value = value});
         if (batch.size() == kRecordsPerBatch || &value == &records.back()) {

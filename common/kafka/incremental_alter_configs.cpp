@@ -4,6 +4,8 @@
 
 #include <utility>
 
+#include "common/kafka/codec.hpp"
+
 namespace ballast::kafka {
 
 namespace {
@@ -14,7 +16,6 @@ AlterConfigsResult read_result(Reader& reader) {
     result.message = reader.compact_nullable_string().value_or("");
     result.resource.type = ResourceType{reader.int8()};
     result.resource.name = reader.compact_string();
-    reader.skip_tags();
     return result;
 }
 
@@ -22,10 +23,10 @@ AlterConfigsResult read_result(Reader& reader) {
 
 std::string encode_incremental_alter_configs(const IncrementalAlterConfigs& request) {
     Writer body;
-    body.compact_elements(request.resources, [&](const IncrementalAlterConfigs::Resource& altered) {
+    write_structs(body, request.resources, [&](const IncrementalAlterConfigs::Resource& altered) {
         body.int8(std::to_underlying(altered.resource.type));
         body.compact_string(altered.resource.name);
-        body.compact_elements(altered.changes, [&](const ConfigChange& change) {
+        write_structs(body, altered.changes, [&](const ConfigChange& change) {
             body.compact_string(change.name);
             body.int8(std::to_underlying(change.operation));
             if (change.operation == ConfigOperation::remove) {
@@ -33,22 +34,14 @@ std::string encode_incremental_alter_configs(const IncrementalAlterConfigs& requ
             } else {
                 body.compact_string(change.value);
             }
-            body.no_tags();
         });
-        body.no_tags();
     });
     body.boolean(request.validate_only);
-    body.no_tags();
-    return body.take();
+    return finish_request(body);
 }
 
 Result<std::vector<AlterConfigsResult>> decode_incremental_alter_configs(std::string_view body) {
-    Reader reader(body);
-    reader.int32();  // throttle time
-    auto results = reader.compact_elements(6, read_result);
-    reader.skip_tags();
-    TRY_VOID(reader.finish("IncrementalAlterConfigs"));
-    return results;
+    return decode_structs(body, "IncrementalAlterConfigs", 6, read_result);
 }
 
 }  // namespace ballast::kafka

@@ -1,6 +1,8 @@
 // Source: ListOffsetsRequest.json and ListOffsetsResponse.json of Kafka 3.9.
 #include "common/kafka/list_offsets.hpp"
 
+#include "common/kafka/codec.hpp"
+
 namespace ballast::kafka {
 
 namespace {
@@ -11,18 +13,15 @@ std::string encode_offset_request(const std::vector<TopicPartitions>& partitions
     Writer body;
     body.int32(replica);
     body.int8(reads_committed ? 1 : 0);
-    body.compact_elements(partitions, [&](const TopicPartitions& topic) {
+    write_structs(body, partitions, [&](const TopicPartitions& topic) {
         body.compact_string(topic.topic);
-        body.compact_elements(topic.partitions, [&](std::int32_t partition) {
+        write_structs(body, topic.partitions, [&](std::int32_t partition) {
             body.int32(partition);
             body.int32(-1);  // whatever the leader's epoch is
             body.int64(which(topic.topic, partition));
-            body.no_tags();
         });
-        body.no_tags();
     });
-    body.no_tags();
-    return body.take();
+    return finish_request(body);
 }
 
 }  // namespace
@@ -51,9 +50,8 @@ std::string encode_list_log_ends(const std::vector<TopicPartitions>& partitions)
 }
 
 Result<std::vector<ListedOffset>> decode_list_offsets(std::string_view body) {
-    Reader reader(body);
+    auto reader = begin_response(body);
     std::vector<ListedOffset> offsets;
-    reader.int32();  // throttle time
     read_partitions_by_topic(reader, 27, [&](const std::string& topic) {
         ListedOffset& listed = offsets.emplace_back();
         listed.topic = topic;
@@ -63,9 +61,7 @@ Result<std::vector<ListedOffset>> decode_list_offsets(std::string_view body) {
         listed.offset = reader.int64();
         reader.int32();  // leader epoch
     });
-    reader.skip_tags();
-    TRY_VOID(reader.finish("ListOffsets"));
-    return offsets;
+    return finish_response(reader, "ListOffsets", std::move(offsets));
 }
 
 }  // namespace ballast::kafka

@@ -1,6 +1,8 @@
 // Source: ListPartitionReassignmentsRequest.json and ...Response.json of Kafka 3.9 (KIP-455).
 #include "common/kafka/list_partition_reassignments.hpp"
 
+#include "common/kafka/codec.hpp"
+
 namespace ballast::kafka {
 
 std::string encode_list_partition_reassignments(const ListPartitionReassignments& request) {
@@ -11,14 +13,12 @@ std::string encode_list_partition_reassignments(const ListPartitionReassignments
     } else {
         body.compact_array(std::nullopt);
     }
-    body.no_tags();
-    return body.take();
+    return finish_request(body);
 }
 
 Result<OngoingReassignments> decode_list_partition_reassignments(std::string_view body) {
-    Reader reader(body);
+    auto reader = begin_response(body);
     OngoingReassignments ongoing;
-    reader.int32();  // throttle time
     ongoing.error = reader.int16();
     ongoing.message = reader.compact_nullable_string().value_or("");
     read_partitions_by_topic(reader, 8, [&](const std::string& topic) {
@@ -29,9 +29,7 @@ Result<OngoingReassignments> decode_list_partition_reassignments(std::string_vie
         reader.compact_int32s(reassignment.adding);
         reader.compact_int32s(reassignment.removing);
     });
-    reader.skip_tags();
-    TRY_VOID(reader.finish("ListPartitionReassignments"));
-    return ongoing;
+    return finish_response(reader, "ListPartitionReassignments", std::move(ongoing));
 }
 
 }  // namespace ballast::kafka

@@ -2,6 +2,7 @@
 #include "common/kafka/metadata.hpp"
 
 #include "common/kafka/canary_topic_name.hpp"
+#include "common/kafka/codec.hpp"
 #include "common/kafka/mirror_topic_name.hpp"
 
 namespace ballast::kafka {
@@ -79,29 +80,25 @@ std::string encode_metadata(std::int16_t version, const TopicSelection& topics) 
     if (topics.all) {
         body.compact_array(std::nullopt);
     } else {
-        body.compact_array(topics.names.size());
-        for (const auto& name : topics.names) {
+        write_structs(body, topics.names, [&](const auto& name) {
             if (version >= 10) {
                 body.uuid({});  // asked for by name
             }
             body.compact_string(name);
-            body.no_tags();
-        }
+        });
     }
     body.boolean(false);  // no topic is created
     if (version <= 10) {
         body.boolean(false);  // the cluster's authorized operations
     }
     body.boolean(false);  // the topics' authorized operations
-    body.no_tags();
-    return body.take();
+    return finish_request(body);
 }
 
 Result<Metadata> decode_metadata_topics(std::int16_t version, std::string_view body,
                                         TopicVisitor& visitor) {
-    Reader reader(body);
+    auto reader = begin_response(body);
     Metadata metadata;
-    reader.int32();  // throttle time
     metadata.brokers = reader.compact_elements(11, read_broker);
     metadata.cluster_id = reader.compact_nullable_string().value_or("");
     metadata.controller_id = reader.int32();
@@ -109,9 +106,7 @@ Result<Metadata> decode_metadata_topics(std::int16_t version, std::string_view b
     if (version <= 10) {
         reader.int32();  // the cluster's authorized operations
     }
-    reader.skip_tags();
-    TRY_VOID(reader.finish("Metadata"));
-    return metadata;
+    return finish_response(reader, "Metadata", std::move(metadata));
 }
 
 Result<Metadata> decode_metadata(std::int16_t version, std::string_view body) {

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <span>
 
+#include "common/kafka/codec.hpp"
 #include "common/kafka/topic_partitions.hpp"
 
 namespace ballast::kafka {
@@ -20,34 +21,28 @@ std::string encode_offset_commit(const std::string& group, const std::vector<New
     body.int32(-1);                              // no generation
     body.compact_string("");                     // no member
     body.compact_nullable_string(std::nullopt);  // nor a static one
-    body.compact_elements(topics, [&](std::span<const NewOffset> topic) {
+    write_structs(body, topics, [&](std::span<const NewOffset> topic) {
         body.compact_string(topic.front().topic);
-        body.compact_elements(topic, [&](const NewOffset& offset) {
+        write_structs(body, topic, [&](const NewOffset& offset) {
             body.int32(offset.partition);
             body.int64(offset.offset);
             body.int32(-1);  // of whatever leader's epoch
             body.compact_nullable_string("");
-            body.no_tags();
         });
-        body.no_tags();
     });
-    body.no_tags();
-    return body.take();
+    return finish_request(body);
 }
 
 Result<std::vector<OffsetCommitted>> decode_offset_commit(std::string_view body) {
-    Reader reader(body);
+    auto reader = begin_response(body);
     std::vector<OffsetCommitted> results;
-    reader.int32();  // throttle time
     read_partitions_by_topic(reader, 7, [&](const std::string& topic) {
         OffsetCommitted& result = results.emplace_back();
         result.topic = topic;
         result.partition = reader.int32();
         result.error = reader.int16();
     });
-    reader.skip_tags();
-    TRY_VOID(reader.finish("OffsetCommit"));
-    return results;
+    return finish_response(reader, "OffsetCommit", std::move(results));
 }
 
 }  // namespace ballast::kafka

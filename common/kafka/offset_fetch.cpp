@@ -1,6 +1,7 @@
 // Source: OffsetFetchRequest.json and OffsetFetchResponse.json of Kafka 3.9 (KIP-709).
 #include "common/kafka/offset_fetch.hpp"
 
+#include "common/kafka/codec.hpp"
 #include "common/kafka/topic_partitions.hpp"
 
 namespace ballast::kafka {
@@ -20,7 +21,6 @@ GroupOffsets read_group_offsets(Reader& reader, std::string name) {
         committed.error = reader.int16();
     });
     group.error = reader.int16();
-    reader.skip_tags();
     return group;
 }
 
@@ -28,24 +28,18 @@ GroupOffsets read_group_offsets(Reader& reader, std::string name) {
 
 std::string encode_offset_fetch(const std::vector<std::string>& groups) {
     Writer body;
-    body.compact_elements(groups, [&](const std::string& group) {
+    write_structs(body, groups, [&](const std::string& group) {
         body.compact_string(group);
         body.compact_array(std::nullopt);  // of all topics
-        body.no_tags();
     });
     body.boolean(false);  // an open transaction's commits do not make it wait
-    body.no_tags();
-    return body.take();
+    return finish_request(body);
 }
 
 Result<std::vector<GroupOffsets>> decode_offset_fetch(std::string_view body) {
-    Reader reader(body);
-    reader.int32();  // throttle time
-    auto groups = reader.compact_elements(
-        5, [](Reader& from) { return read_group_offsets(from, from.compact_string()); });
-    reader.skip_tags();
-    TRY_VOID(reader.finish("OffsetFetch"));
-    return groups;
+    return decode_structs(body, "OffsetFetch", 5, [](Reader& from) {
+        return read_group_offsets(from, from.compact_string());
+    });
 }
 
 std::string encode_offset_fetch_v7(const std::string& group) {
@@ -53,16 +47,13 @@ std::string encode_offset_fetch_v7(const std::string& group) {
     body.compact_string(group);
     body.compact_array(std::nullopt);  // all topics
     body.boolean(false);               // require stable offsets
-    body.no_tags();
-    return body.take();
+    return finish_request(body);
 }
 
 Result<GroupOffsets> decode_offset_fetch_v7(const std::string& group, std::string_view body) {
-    Reader reader(body);
-    reader.int32();  // throttle time
+    auto reader = begin_response(body);
     auto offsets = read_group_offsets(reader, group);
-    TRY_VOID(reader.finish("OffsetFetch"));
-    return offsets;
+    return finish_response(reader, "OffsetFetch", std::move(offsets));
 }
 
 }  // namespace ballast::kafka

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "common/kafka/api.hpp"
+#include "common/kafka/codec.hpp"
 
 namespace ballast::kafka {
 
@@ -26,11 +27,7 @@ inline Outcome read_outcome(Reader& reader) {
 template <class Read>
 Result<void> decode_outcomes(std::string_view body, std::string_view request, std::size_t min_bytes,
                              Read read) {
-    Reader reader(body);
-    reader.int32();  // throttle time
-    const auto outcomes = reader.compact_elements(min_bytes, read);
-    reader.skip_tags();
-    TRY_VOID(reader.finish(request));
+    TRY(const auto outcomes, decode_structs(body, request, min_bytes, read));
     for (const auto& outcome : outcomes) {
         TRY_VOID(check_error(outcome.error, outcome.message));
     }

@@ -3,6 +3,8 @@
 
 #include <optional>
 
+#include "common/kafka/codec.hpp"
+
 namespace ballast::kafka {
 
 std::string encode_add_raft_voter(const NewRaftVoter& request) {
@@ -11,15 +13,12 @@ std::string encode_add_raft_voter(const NewRaftVoter& request) {
     body.timeout(request.timeout);
     body.int32(request.voter.id);
     body.uuid(request.voter.directory);
-    body.compact_array(request.listeners.size());
-    for (const auto& listener : request.listeners) {
+    write_structs(body, request.listeners, [&](const auto& listener) {
         body.compact_string(listener.name);
         body.compact_string(request.host);
         body.int16(static_cast<std::int16_t>(listener.port));
-        body.no_tags();
-    }
-    body.no_tags();
-    return body.take();
+    });
+    return finish_request(body);
 }
 
 std::string encode_remove_raft_voter(const RaftVoter& voter) {
@@ -27,17 +26,14 @@ std::string encode_remove_raft_voter(const RaftVoter& voter) {
     body.compact_nullable_string(std::nullopt);
     body.int32(voter.id);
     body.uuid(voter.directory);
-    body.no_tags();
-    return body.take();
+    return finish_request(body);
 }
 
 Result<void> decode_raft_voter_change(std::string_view body) {
-    Reader reader(body);
-    reader.int32();  // throttle time
+    auto reader = begin_response(body);
     const auto error = reader.int16();
     const auto message = reader.compact_nullable_string().value_or("");
-    reader.skip_tags();
-    TRY_VOID(reader.finish("AddRaftVoter or RemoveRaftVoter"));
+    TRY_VOID(finish_response(reader, "AddRaftVoter or RemoveRaftVoter"));
     return check_error(error, message);
 }
 

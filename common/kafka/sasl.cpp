@@ -1,6 +1,8 @@
 // Source: SaslHandshake*.json and SaslAuthenticate*.json of Kafka 3.9.
 #include "common/kafka/sasl.hpp"
 
+#include "common/kafka/codec.hpp"
+
 namespace ballast::kafka {
 
 std::string encode_sasl_handshake(std::string_view mechanism) {
@@ -31,8 +33,7 @@ std::string encode_sasl_plain(std::string_view user, std::string_view password) 
     token += password;
     Writer body;
     body.compact_bytes(token);
-    body.no_tags();
-    return body.take();
+    return finish_request(body);
 }
 
 Result<SaslAuthenticate> decode_sasl_authenticate(std::string_view body) {
@@ -42,9 +43,7 @@ Result<SaslAuthenticate> decode_sasl_authenticate(std::string_view body) {
     response.message = reader.compact_nullable_string().value_or("");
     response.challenge = reader.compact_bytes();
     reader.int64();  // the session's lifetime; 0 without re-authentication
-    reader.skip_tags();
-    TRY_VOID(reader.finish("SaslAuthenticate"));
-    return response;
+    return finish_response(reader, "SaslAuthenticate", std::move(response));
 }
 
 }  // namespace ballast::kafka

@@ -6,6 +6,7 @@
 
 #include <utility>
 
+#include "common/kafka/codec.hpp"
 #include "common/kafka/outcomes.hpp"
 
 namespace ballast::kafka {
@@ -29,7 +30,6 @@ std::string salted(ScramMechanism mechanism, std::string_view password, std::str
 ScramMechanism read_mechanism(Reader& reader) {
     const auto mechanism = ScramMechanism{reader.int8()};
     reader.int32();  // iterations
-    reader.skip_tags();
     return mechanism;
 }
 
@@ -42,8 +42,7 @@ DescribedUser read_described(Reader& reader) {
     DescribedUser described;
     described.user.name = reader.compact_string();
     described.outcome = read_outcome(reader);
-    described.user.mechanisms = reader.compact_elements(6, read_mechanism);
-    reader.skip_tags();
+    described.user.mechanisms = read_structs(reader, 6, read_mechanism);
     return described;
 }
 
@@ -52,8 +51,7 @@ DescribedUser read_described(Reader& reader) {
 std::string encode_describe_scram_users() {
     Writer body;
     body.compact_array(std::nullopt);
-    body.no_tags();
-    return body.take();
+    return finish_request(body);
 }
 
 std::string encode_describe_scram_user(const std::string& name) {
@@ -61,17 +59,14 @@ std::string encode_describe_scram_user(const std::string& name) {
     body.compact_array(1);
     body.compact_string(name);
     body.no_tags();
-    body.no_tags();
-    return body.take();
+    return finish_request(body);
 }
 
 Result<std::vector<ScramUser>> decode_describe_scram_users(std::string_view body) {
-    Reader reader(body);
-    reader.int32();  // throttle time
+    auto reader = begin_response(body);
     const auto outcome = read_outcome(reader);
-    auto described = reader.compact_elements(6, read_described);
-    reader.skip_tags();
-    TRY_VOID(reader.finish("DescribeUserScramCredentials"));
+    auto described = read_structs(reader, 6, read_described);
+    TRY_VOID(finish_response(reader, "DescribeUserScramCredentials"));
     TRY_VOID(check_error(outcome.error, outcome.message));
     std::vector<ScramUser> users;
     for (auto& one : described) {
@@ -97,8 +92,7 @@ std::string encode_set_scram_user(const std::string& name, ScramMechanism mechan
     body.compact_bytes(secret);
     OPENSSL_cleanse(secret.data(), secret.size());
     body.no_tags();
-    body.no_tags();
-    return body.take();
+    return finish_request(body);
 }
 
 std::string encode_delete_scram_user(const std::string& name, ScramMechanism mechanism) {
@@ -108,15 +102,13 @@ std::string encode_delete_scram_user(const std::string& name, ScramMechanism mec
     body.int8(std::to_underlying(mechanism));
     body.no_tags();
     body.compact_array(0);
-    body.no_tags();
-    return body.take();
+    return finish_request(body);
 }
 
 Result<void> decode_alter_scram_users(std::string_view body) {
     return decode_outcomes(body, "AlterUserScramCredentials", 5, [](Reader& one) {
         one.compact_string();  // the user
         auto outcome = read_outcome(one);
-        one.skip_tags();
         return outcome.error == kNoSuchUser ? Outcome{}
                                             : outcome;  // who is deleted already is gone
     });

@@ -3,41 +3,35 @@
 
 #include <map>
 
+#include "common/kafka/codec.hpp"
+
 namespace ballast::kafka {
 namespace {
 
 // []{TopicName, TopicId, []{...}}: `read(topic)` takes a partition's fields up to its tags.
 template <class Read>
 void read_share_partitions(Reader& reader, std::size_t min_bytes, Read read) {
-    for (auto topics = reader.compact_array(19); topics > 0 && !reader.failed(); --topics) {
+    for_each_struct(reader, 19, [&] {
         const auto topic = reader.compact_string();
         reader.uuid();
-        for (auto left = reader.compact_array(min_bytes); left > 0 && !reader.failed(); --left) {
-            read(topic);
-            reader.skip_tags();
-        }
-        reader.skip_tags();
-    }
+        for_each_struct(reader, min_bytes, [&] { read(topic); });
+    });
 }
 
 }  // namespace
 
 std::string encode_describe_share_offsets(const std::vector<std::string>& groups) {
     Writer body;
-    body.compact_elements(groups, [&](const std::string& group) {
+    write_structs(body, groups, [&](const std::string& group) {
         body.compact_string(group);
         body.compact_array(std::nullopt);  // all topics
-        body.no_tags();
     });
-    body.no_tags();
-    return body.take();
+    return finish_request(body);
 }
 
 Result<std::vector<GroupOffsets>> decode_describe_share_offsets(std::int16_t version,
                                                                 std::string_view body) {
-    Reader reader(body);
-    reader.int32();  // throttle time
-    auto groups = reader.compact_elements(6, [version](Reader& each) {
+    return decode_structs(body, "DescribeShareGroupOffsets", 6, [version](Reader& each) {
         GroupOffsets group;
         group.group = each.compact_string();
         read_share_partitions(each, 20, [&](const std::string& topic) {
@@ -52,12 +46,8 @@ Result<std::vector<GroupOffsets>> decode_describe_share_offsets(std::int16_t ver
         });
         group.error = each.int16();
         each.compact_nullable_view();  // error message
-        each.skip_tags();
         return group;
     });
-    reader.skip_tags();
-    TRY_VOID(reader.finish("DescribeShareGroupOffsets"));
-    return groups;
 }
 
 std::string encode_alter_share_offsets(const std::string& group,
@@ -68,23 +58,19 @@ std::string encode_alter_share_offsets(const std::string& group,
     }
     Writer body;
     body.compact_string(group);
-    body.compact_elements(topics, [&](const auto& topic) {
+    write_structs(body, topics, [&](const auto& topic) {
         body.compact_string(topic.first);
-        body.compact_elements(topic.second, [&](const NewOffset& offset) {
+        write_structs(body, topic.second, [&](const NewOffset& offset) {
             body.int32(offset.partition);
             body.int64(offset.offset);
-            body.no_tags();
         });
-        body.no_tags();
     });
-    body.no_tags();
-    return body.take();
+    return finish_request(body);
 }
 
 Result<AlteredShareOffsets> decode_alter_share_offsets(std::string_view body) {
-    Reader reader(body);
+    auto reader = begin_response(body);
     AlteredShareOffsets altered;
-    reader.int32();  // throttle time
     altered.error = reader.int16();
     reader.compact_nullable_view();  // error message
     read_share_partitions(reader, 8, [&](const std::string& topic) {
@@ -94,9 +80,7 @@ Result<AlteredShareOffsets> decode_alter_share_offsets(std::string_view body) {
         partition.error = reader.int16();
         reader.compact_nullable_view();  // error message
     });
-    reader.skip_tags();
-    TRY_VOID(reader.finish("AlterShareGroupOffsets"));
-    return altered;
+    return finish_response(reader, "AlterShareGroupOffsets", std::move(altered));
 }
 
 }  // namespace ballast::kafka
