@@ -43,10 +43,10 @@ struct Hello {  // the first frame of each connection: what there is
     std::uint32_t init_pid = 0;
     JvmState state = JvmState::none;
     JvmId jvm;
-    std::uint64_t started_ms = 0;   // wall clock
-    std::uint64_t exited_ms = 0;    // with JvmState::exited
-    std::uint32_t wait_status = 0;  // with JvmState::exited: as waitpid(2) gives it
-    bool stopping = false;          // as Stopping, for an agent that came after it
+    std::uint64_t started_ms = 0;    // wall clock
+    std::uint64_t exited_ms = 0;     // with JvmState::exited
+    std::uint32_t wait_status = 0;   // with JvmState::exited: as waitpid(2) gives it
+    bool stopping = false;           // as Stopping, for an agent that came after it
     std::string replacement_failed;  // why the last ReplaceAgent was given up; empty: it was not
     std::string agent_path;          // of the agent that is greeted
     auto fields(this auto& self) {

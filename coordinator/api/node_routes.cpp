@@ -91,7 +91,8 @@ boost::asio::awaitable<http::Response> post_stop_reservation(ApiParts& parts,
         co_return no_view();
     }
     for (const auto& node : view->nodes) {
-        const bool stops = !wanted->stop.restarts && std::ranges::count(wanted->stop.nodes, node.name) > 0;
+        const bool stops =
+            !wanted->stop.restarts && std::ranges::count(wanted->stop.nodes, node.name) > 0;
         if (const auto may = stops ? check_agent_version(node, *view) : Result<void>(); !may) {
             co_return http::error_response(may.error());
         }

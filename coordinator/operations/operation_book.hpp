@@ -49,7 +49,7 @@ bool is_stalled_maintenance(const Operation& operation);
 struct Refusal {
     Error error;
     std::vector<Blocker> blockers;
-    std::string operation;  // the one that is in the way
+    std::string operation;        // the one that is in the way
     std::string api_advice = {};  // It tells a client of the HTTP API how to confirm the change.
 };
 

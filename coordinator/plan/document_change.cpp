@@ -335,10 +335,9 @@ DocumentChange compare_documents(const document::Document& from, const document:
                              listener->name, listener->port),
              .node = {}});
     }
-    for (auto blocker :
-         {protocol_blocker(from, to), version_blocker(from, to), zookeeper_blocker(from, to),
-          controller_switch_refusal(from, to, view),
-          listener_pair_blocker(from, to), buffer_blocker(from, to, view)}) {
+    for (auto blocker : {protocol_blocker(from, to), version_blocker(from, to),
+                         zookeeper_blocker(from, to), controller_switch_refusal(from, to, view),
+                         listener_pair_blocker(from, to), buffer_blocker(from, to, view)}) {
         if (blocker) {
             change.refused.push_back(*std::move(blocker));
         }

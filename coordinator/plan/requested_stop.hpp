@@ -32,8 +32,8 @@ StopVerdict judge_requested_stop(const ClusterView& view, const StopRequest& req
                                  std::span<const std::string> leaving = {});
 
 // Where a next step advises `ballast node stop` or `restart` and that would be refused, this adds
-// the flag that confirms it, and the harm. It also adds the command that ends a hold, or that pauses
-// `operation`, which is restarting nodes.
+// the flag that confirms it, and the harm. It also adds the command that ends a hold, or that
+// pauses `operation`, which is restarting nodes.
 void add_consents_to_advice(const ClusterView& view, std::vector<Finding>& findings,
                             std::string_view operation = {});
 

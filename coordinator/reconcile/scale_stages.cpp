@@ -288,7 +288,8 @@ std::vector<Stage> broker_stages(const Goal& goal) {
         stages.push_back(kDefaults);
     }
     if (goal.leaving.empty() && goal.rebalance) {
-        stages.push_back({"rebalance", "move replicas to the new brokers", rebalance_onto_new_brokers});
+        stages.push_back(
+            {"rebalance", "move replicas to the new brokers", rebalance_onto_new_brokers});
     }
     return stages;
 }

@@ -57,11 +57,11 @@ Result<Json::Value> call_coordinator(const ClusterFolder& folder, const AdminCal
     // A frozen coordinator must not be left with a change that it makes when it wakes up.
     TRY_VOID(check_coordinator_responds(coordinator));
     return ask_coordinator(coordinator,
-                                  {.method = call.method,
-                                   .target = http::make_target(call.path, call.query),
-                                   .body = routed.request.body,
-                                   .only_reads = call.method == "GET" || route.only_reads},
-                                  route.deadline + kAnswerTravels);
+                           {.method = call.method,
+                            .target = http::make_target(call.path, call.query),
+                            .body = routed.request.body,
+                            .only_reads = call.method == "GET" || route.only_reads},
+                           route.deadline + kAnswerTravels);
 }
 
 }  // namespace

@@ -72,9 +72,9 @@ Result<void> adopt_from_node(const Reader& read, const ClusterChoice& choice, Te
     const auto states = collect_node_states(cluster, agents);
     const auto chosen = states.find(read.argument());
     if (chosen == states.end()) {
-        return fail(ErrorKind::unreachable,
-                    fmt::format("cannot read the configuration of {}; start the node",
-                                read.argument()));
+        return fail(
+            ErrorKind::unreachable,
+            fmt::format("cannot read the configuration of {}; start the node", read.argument()));
     }
     const auto change = change_on_nodes(states, chosen->second.document);
     for (const auto& difference : change.differences) {

@@ -138,14 +138,12 @@ class DeclarationRounds {
 }  // namespace
 
 Result<document::Declarations> present_declarations(const Coordinator& coordinator) {
-    TRY(const auto answer,
-        ask_coordinator(coordinator, {.target = "/v1/declarations"}));
+    TRY(const auto answer, ask_coordinator(coordinator, {.target = "/v1/declarations"}));
     return parse_declarations(answer["text"].asString(), "the declarations");
 }
 
 Result<void> check_declarations_current(const Coordinator& coordinator) {
-    TRY(const auto answer,
-        ask_coordinator(coordinator, {.target = "/v1/overrides"}));
+    TRY(const auto answer, ask_coordinator(coordinator, {.target = "/v1/overrides"}));
     if (answer["declarations_outdated"].asBool()) {
         return fail(ErrorKind::refused,
                     "the stored declarations may be outdated, so editing them could bring back "
@@ -184,7 +182,8 @@ Json::Value declaration_diff(const document::Declarations& from, const document:
 
 Result<void> preview_declarations(const Coordinator& coordinator,
                                   const document::Declarations& wanted, Json::Value& diff) {
-    TRY(const auto plan, ask_about_declarations(coordinator, "POST", "/v1/plan/declarations", wanted));
+    TRY(const auto plan,
+        ask_about_declarations(coordinator, "POST", "/v1/plan/declarations", wanted));
     std::set<std::string> losing;
     for (const auto& effect : plan["effects"]) {
         if (effect["kind"] == "loses_records") {

@@ -16,8 +16,7 @@ Result<Json::Value> start_rollback(const PostRollback& post, ConfirmFlags flags,
         const auto& refusal = operation.error();
         if (refusal.code == "CLIENT_ERRORS") {
             return fail(refusal.kind,
-                        refusal.message +
-                            "; if that is intended, add --allow-client-errors",
+                        refusal.message + "; if that is intended, add --allow-client-errors",
                         refusal.code);
         }
         const bool may_lose = refusal.code == coordinator::kMayLoseRecords;

@@ -15,7 +15,8 @@ namespace ballast::cli {
 using PostRollback = std::function<Result<Json::Value>(const Json::Value& body)>;
 
 // The first request confirms nothing. If the coordinator asks for one, this shows the differences,
-// asks as `ballast apply` does, and repeats the request. Returns the new operation. Errors: as `post` and confirm_change().
+// asks as `ballast apply` does, and repeats the request. Returns the new operation. Errors: as
+// `post` and confirm_change().
 Result<Json::Value> start_rollback(const PostRollback& post, ConfirmFlags flags,
                                    Terminal& terminal);
 

@@ -107,12 +107,12 @@ std::vector<CommandSpec> secrets_rows() {
         {.path = "secrets import",
          .run = run_secrets_import,
          .summary = "Give the coordinator the CA key and user credentials",
-         .text =
-             "A cluster from host bundles needs this before its hosts can join, and so does a "
-             "coordinator that has lost credentials which a workstation still has. The command "
-             "sends pki/ca.key, pki/replication.password and users/ from the cluster directory to the "
-             "coordinator.\nIt never replaces a credential that the coordinator has, and it is "
-             "safe to run again.",
+         .text = "A cluster from host bundles needs this before its hosts can join, and so does a "
+                 "coordinator that has lost credentials which a workstation still has. The command "
+                 "sends pki/ca.key, pki/replication.password and users/ from the cluster directory "
+                 "to the "
+                 "coordinator.\nIt never replaces a credential that the coordinator has, and it is "
+                 "safe to run again.",
          .options = {{.name = "from",
                       .value = value(ValueKind::folder, "DIR"),
                       .help = "Read pki/ and users/ from this directory instead"},

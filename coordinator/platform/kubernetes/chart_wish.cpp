@@ -77,9 +77,7 @@ std::optional<Notice> judge_wish(const Result<Operation>& begun, const std::stri
         }
         if (const auto risk = risk_of_refusal(error); risk && !consent.covers(*risk)) {
             // Replicas that are out of sync may catch up.
-            return not_applied(differences,
-                               "because " + error.message,
-                               consent.advice(*risk),
+            return not_applied(differences, "because " + error.message, consent.advice(*risk),
                                risk == ChartRisk::unavailable ? Notice::Outlook::retried
                                                               : Notice::Outlook::refused);
         }

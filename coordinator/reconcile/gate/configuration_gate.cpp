@@ -41,7 +41,8 @@ Gated<void> check_consent(const DocumentChange& change, const Work& work) {
         return {};
     }
     const auto& error = confirmed.error();
-    const auto* const member = error.code == kMayLoseRecords ? "accept_loss" : "accept_less_security";
+    const auto* const member =
+        error.code == kMayLoseRecords ? "accept_loss" : "accept_less_security";
     return error.code == kBlocksWrites ? refused(error) : unconfirmed_in_api(error, member);
 }
 
@@ -221,15 +222,18 @@ Gated<void> check_lasting_effects(const ReviewedChange& reviewed, const Operatio
         return {};  // The consent to an operation covers its stages.
     }
     if (!reviewed.client_errors.empty() && !request.work.options.allow_client_errors) {
-        return unconfirmed_in_api({ErrorKind::refused,
-                        "this change cuts off clients (" + join(reviewed.client_errors, "; ") + ")",
-                        kClientErrors}, "allow_client_errors");
+        return unconfirmed_in_api(
+            {ErrorKind::refused,
+             "this change cuts off clients (" + join(reviewed.client_errors, "; ") + ")",
+             kClientErrors},
+            "allow_client_errors");
     }
     if (auto effect = irreversible_step(reviewed.change);
         !effect.empty() && !request.accepts_irreversible) {
         effect.pop_back();
-        return unconfirmed_in_api({ErrorKind::refused,
-                        "this change cannot be undone (" + effect + ")", "IRREVERSIBLE"}, "accept_irreversible");
+        return unconfirmed_in_api(
+            {ErrorKind::refused, "this change cannot be undone (" + effect + ")", "IRREVERSIBLE"},
+            "accept_irreversible");
     }
     return {};
 }

@@ -21,7 +21,10 @@ CLIENTS = {
     "consumers": "longest pause of the consumer group",
     "transactions": "longest transaction",
 }
-METHODS = {"baseline": [["node", "restart", f"kafka-{i}", "--force"] for i in range(3)], "ballast": [["roll", "--wait"]]}
+METHODS = {
+    "baseline": [["node", "restart", f"kafka-{i}", "--force"] for i in range(3)],
+    "ballast": [["roll", "--wait"]],
+}
 # If the producer waits this long without any restart, the host is measured instead of the restart.
 SATURATED_SECONDS = 0.25
 # Without huge pages, the same load can saturate two virtual cores.

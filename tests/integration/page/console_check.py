@@ -233,7 +233,8 @@ class Console(ConsoleDriver):
         self.preview("5 is more than the", document=with_config("min.insync.replicas: 5"))
         self.preview("no such key and ignores it", document=with_config("acme.gate.url: x"))
         self.see("will restart, a few at a time: kafka-0")
-        self.preview("99 is not installed", document=re.sub(r"(version: \d+\.\d+)\.\d+", r"\1.99", text, count=1))
+        missing_version = re.sub(r"(version: \d+\.\d+)\.\d+", r"\1.99", text, count=1)
+        self.preview("99 is not installed", document=missing_version)
         self.assertFalse(self.can_confirm())
 
     def test_7_rolling_restart_by_keyboard(self):

@@ -22,15 +22,11 @@ class ConfirmedRollback : public testing::Test {
     Result<Json::Value> answer(const Json::Value& body) {
         bodies_.push_back(body);
         if (may_lose_ && !body["accept_loss"].asBool()) {
-            return fail(ErrorKind::refused,
-                        "loss (hours: 9 -> 1)",
-                        coordinator::kMayLoseRecords);
+            return fail(ErrorKind::refused, "loss (hours: 9 -> 1)", coordinator::kMayLoseRecords);
         }
         if (less_secure_ && !body["accept_less_security"].asBool()) {
-            return fail(
-                ErrorKind::refused,
-                "weaker (tls: true -> false)",
-                coordinator::kLessSecurity);
+            return fail(ErrorKind::refused, "weaker (tls: true -> false)",
+                        coordinator::kLessSecurity);
         }
         return Json::Value("apply-4");
     }
@@ -75,8 +71,7 @@ TEST_F(ConfirmedRollback, NeedsItsOwnFlagForWeakerSecurity) {
 
 TEST_F(ConfirmedRollback, NamesTheFlagThatCutsOffClients) {
     const auto refuse = [](const Json::Value& /*body*/) -> Result<Json::Value> {
-        return fail(ErrorKind::refused, "cut off",
-                    "CLIENT_ERRORS");
+        return fail(ErrorKind::refused, "cut off", "CLIENT_ERRORS");
     };
     EXPECT_EQ(start_rollback(refuse, {.yes = true}, terminal_).error().message,
               "cut off; if that is intended, add --allow-client-errors");

@@ -40,8 +40,8 @@ class SmallCluster {
         std::string next_start_held;  // as its agent tells
         std::optional<bool> topics_known;
         std::shared_ptr<const agent_api::Symptoms> symptoms;
-        bool deaf = false;                            // to them
-        int agent_life = 1;                           // its number
+        bool deaf = false;   // to them
+        int agent_life = 1;  // its number
         std::int64_t agent_pid = 1;
         bool rejects_binary = false;                  // Its agent stays.
         int agent_starts_in = 0;                      // seconds until the new one is heard

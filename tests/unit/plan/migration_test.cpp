@@ -98,8 +98,7 @@ TEST(Migration, NamesWhatHoldsItUp) {
     cluster.node("kafka-1").offline_log_dirs = 1;
     test::take_down(cluster.view, "kafka-2");
     EXPECT_THAT(cluster.refused(MigrationGoal::kraft),
-                ElementsAre("OLD_PROTOCOL", "BROKER_GONE", "LOG_DIR_OFFLINE",
-                            "BROKER_DOWN"));
+                ElementsAre("OLD_PROTOCOL", "BROKER_GONE", "LOG_DIR_OFFLINE", "BROKER_DOWN"));
 }
 
 TEST(Migration, EndsOnlyWhereBothSidesSayThatAllBrokersHaveLeft) {

@@ -154,7 +154,8 @@ TEST(StopAdvice, BeginsWithWhatNoFlagShouldOverride) {
     const std::string advice = "run `ballast node restart kafka-1`";
     auto view = combined_cluster();
     auto& broker = node(view, "kafka-1");
-    give_symptom(broker, {.code = "LOG_DIR_OFFLINE", .severity = agent_api::kWarning, .next_step = advice});
+    give_symptom(broker,
+                 {.code = "LOG_DIR_OFFLINE", .severity = agent_api::kWarning, .next_step = advice});
     const auto advice_during = [&](const PlannedRestarts& planned) {
         const auto findings = judge(view, planned).findings;
         const auto found = std::ranges::find(findings, "LOG_DIR_OFFLINE", &Finding::code);

@@ -89,8 +89,9 @@ TEST(ChartWish, IsRetriedIfANewCoordinatorDidNotKnowTheClusterYet) {
 
 // Only a refused change holds the pods back from an image with another Kafka version.
 TEST(ChartWish, IsRefusedWhileAnAgentIsTooOld) {
-    const auto notice = judge_wish(fail(ErrorKind::refused, "roll first", "VERSION_TOO_OLD"),
-                                   "kafka.version", kNow, ChartConsent({}, OperationBook(), OperationKind::apply, ""));
+    const auto notice =
+        judge_wish(fail(ErrorKind::refused, "roll first", "VERSION_TOO_OLD"), "kafka.version", kNow,
+                   ChartConsent({}, OperationBook(), OperationKind::apply, ""));
     ASSERT_TRUE(notice);
     EXPECT_EQ(notice->outlook, Notice::Outlook::refused);
 }

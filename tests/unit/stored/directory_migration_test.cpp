@@ -120,7 +120,8 @@ TEST_F(DirectoryMigration, RunsWhenACoordinatorOpensTheDirectory) {
 
 TEST_F(DirectoryMigration, RunsInARestoreWhichCompletesAfterACrashAtItsEnd) {
     const auto backup =
-        decode_backup(read_file(stored("splitting/demo.backup")).value(), "backup of 0.2.0").value();
+        decode_backup(read_file(stored("splitting/demo.backup")).value(), "backup of 0.2.0")
+            .value();
     ASSERT_TRUE(migrated_record(backup.files.at(kDeclarationsRecord)));
     // The restore writes the record first, and the migration writes it again.
     struct CrashAfterRecord final : FileCalls {
