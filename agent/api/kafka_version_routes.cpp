@@ -56,10 +56,10 @@ boost::asio::awaitable<Result<Json::Value>> get_kafka_version(ApiParts& parts,
 
 boost::asio::awaitable<Result<Json::Value>> get_stored_features(ApiParts& parts,
                                                                 http::Request /*request*/) {
-    return run_blocking(parts.log_readers,
-                        [folders = parts.folders, identity = parts.node.identity()] {
-                            return read_features(folders, identity);
-                        });
+    co_return co_await run_blocking(parts.log_readers,
+                                    [folders = parts.folders, identity = parts.node.identity()] {
+                                        return read_features(folders, identity);
+                                    });
 }
 
 }  // namespace ballast::agent

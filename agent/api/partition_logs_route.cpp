@@ -29,10 +29,10 @@ Result<Json::Value> list_partition_logs(const NodeFolder& folders, const NodeIde
 
 boost::asio::awaitable<Result<Json::Value>> get_partition_logs(ApiParts& parts,
                                                                http::Request /*request*/) {
-    return run_blocking(parts.log_readers,
-                        [folders = parts.folders, identity = parts.node.identity()] {
-                            return list_partition_logs(folders, identity);
-                        });
+    co_return co_await run_blocking(parts.log_readers,
+                                    [folders = parts.folders, identity = parts.node.identity()] {
+                                        return list_partition_logs(folders, identity);
+                                    });
 }
 
 }  // namespace ballast::agent
