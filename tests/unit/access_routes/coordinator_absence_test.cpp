@@ -61,7 +61,7 @@ TEST_F(CoordinatorAbsence, OneBelowTheVersionFloorGetsNoChange) {
          {std::tuple{"{}", "VERSION_TOO_OLD", "VERSION_TOO_OLD"},
           {R"({"coordinator_version":"0.3.0"})", "VERSION_TOO_OLD", "VERSION_TOO_OLD"},
           {R"({"coordinator_version":"0.4.0"})", "", "COORDINATOR_OUTDATED"}}) {
-        const auto route = [](const char* method, const char* path, std::string body) {
+        const auto route = [](const char* method, const char* path, const std::string& body) {
             return http::Route{
                 .method = method,
                 .pattern = path,

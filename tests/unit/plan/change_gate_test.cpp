@@ -40,7 +40,7 @@ TEST(ChangeGate, NeedsAConfirmationForEachRiskAndNamesItsKeys) {
     EXPECT_TRUE(check_confirmed(doubly_risky_change(), {.loss = true, .less_security = true}));
 }
 
-DocumentChange change_of_setting(document::Document from, const std::string& key,
+DocumentChange change_of_setting(const document::Document& from, const std::string& key,
                                  const std::string& value) {
     auto to = from;
     to.kafka.config[key] = value;
