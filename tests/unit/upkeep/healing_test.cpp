@@ -113,7 +113,8 @@ TEST(Healing, IsNotRepeatedAfterACancel) {
                                    .reason = request.reason,
                                    .by = request.by,
                                    .state = OperationState::cancelled,
-                                   .ended = cluster.view.wall}});
+                                   .ended = cluster.view.wall,
+                                   .subject = request.subject}});
     const auto step = cluster.run(600);
     EXPECT_FALSE(step.request);
     EXPECT_THAT(step.notices.at(0).message, ::testing::HasSubstr("rebalance-1 was cancelled"));
