@@ -408,11 +408,15 @@ int run_apply(const ApplyOptions& options, const ClusterChoice& choice, Terminal
         request["accept_irreversible"] = true;
     }
     request["accept_loss"] = confirmed->loss;
-    request["accept_less_security"] = confirmed->less_security;
+    if (confirmed->less_security) {
+        request["accept_less_security"] = true;
+    }
     request["kind"] = "apply";
     request["reason"] = options.reason;
     request["allow_unavailable"] = options.allow_unavailable;
-    request["allow_client_errors"] = options.allow_client_errors;
+    if (options.allow_client_errors) {
+        request["allow_client_errors"] = true;
+    }
     request["supersede"] = options.supersede;
     // The operation waits only for ACLs that the coordinator has stored.
     if (question->adds_authorizer) {

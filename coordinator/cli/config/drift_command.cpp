@@ -58,7 +58,9 @@ int run_drift_reset(const Reader& read, const ClusterChoice& choice, Terminal& t
         const auto post = [&](Json::Value request) {
             request["kind"] = "reset-dynamic";
             request["keys"] = text_array(read.all_arguments());
-            request["allow_client_errors"] = read.flag("allow-client-errors");
+            if (read.flag("allow-client-errors")) {
+                request["allow_client_errors"] = true;
+            }
             request["reason"] = read.text("reason").value_or("");
             return begin_operation(coordinator, request, terminal);
         };
