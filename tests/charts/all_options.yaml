@@ -89,7 +89,7 @@ coordinator:
   nodeSelector: {disks: slow}
   tolerations: [{key: kafka, operator: Exists}]
   affinity: {nodeAffinity: {}}
-image: {repository: registry.example.com/ballast, tag: 0.4.0, pullPolicy: Always, pullSecrets: [{name: registry}]}
+image: {repository: registry.example.com/ballast, tag: 0.5.0, pullPolicy: Always, pullSecrets: [{name: registry}]}
 networkPolicy: {enabled: true, clients: [{namespaceSelector: {matchLabels: {kafka: clients}}}]}
 metrics:
   serviceMonitor: {enabled: true, labels: {release: prometheus}}

@@ -259,7 +259,7 @@ spec:
         - ballast-coordinator
         env:
         - name: BALLAST_VALUES_CHECKSUM
-          value: 45709ffce6d3d233a175f3da765adcbbb0bf515da62af53934711001c0891098
+          value: a8f733517ce68551918e566d203198a0a56d62f8c1fb93b50071deee8eaaf43d
         - name: BALLAST_POD_NAME
           valueFrom:
             fieldRef:

@@ -82,7 +82,7 @@ spec:
         - ballast-coordinator
         env:
         - name: BALLAST_VALUES_CHECKSUM
-          value: e6f4299f3785c9c5318731ac7e0781f1bdcb0cb6e26ddaa8eb4b6ddd338e363d
+          value: 10d00ff5c359cf9899cf9b793142a7795144315ca7fbc7a675d6b0338c0a5dd7
         - name: BALLAST_POD_NAME
           valueFrom:
             fieldRef:
