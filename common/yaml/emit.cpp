@@ -11,6 +11,7 @@
 #include <cctype>
 #include <string_view>
 
+#include "common/base/alphanumeric.hpp"
 #include "common/base/text.hpp"
 
 namespace ballast::yaml {
@@ -20,10 +21,7 @@ namespace {
 bool may_be_plain(std::string_view text) {
     constexpr std::array<std::string_view, 11> kReserved{
         "nan", "inf", "true", "false", "null", "yes", "no", "on", "off", "y", "n"};
-    const auto is_harmless = [](unsigned char c) {
-        return std::isalnum(c) != 0 || c == '.' || c == '_' || c == '-' || c == '/';
-    };
-    return !text.empty() && std::ranges::all_of(text, is_harmless) &&
+    return !text.empty() && is_alphanumeric_or(text, "._-/") &&
            (std::isalpha(text.front()) != 0 || text.front() == '/') &&
            std::ranges::find(kReserved, to_lower(text)) == kReserved.end();
 }

@@ -9,6 +9,7 @@
 
 #include "common/base/display_width.hpp"
 #include "common/base/units.hpp"
+#include "common/cluster/node_state.hpp"
 #include "coordinator/cli/output/table.hpp"
 
 namespace ballast::cli {
@@ -73,7 +74,8 @@ std::vector<Cell> common_cells(const Json::Value& node) {
     const auto code = is_silent ? "NODE_SILENT" : text_member(node, "code");
     const bool ready = !is_silent && node["ready"].asBool();
     return {{text_member(node, "name")},
-            {(state.empty() ? "UNKNOWN" : state) + (node["drained"].asBool() ? ",DRAINED" : ""),
+            {(state.empty() ? node_state::kUnknown : state) +
+                 (node["drained"].asBool() ? ",DRAINED" : ""),
              ready ? Colour::green : Colour::yellow},
             {code.empty() ? "-" : code, ready ? Colour::plain : Colour::yellow}};
 }

@@ -15,13 +15,12 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::string_view kMeta = file_name::kMetaProperties;
 // Kafka: LogManager, LogDirFailureChannel, CheckpointFile and BrokerMetadataCheckpoint; each may
 // have left its ".tmp".
 constexpr std::array<std::string_view, 8> kFiles = {".lock",
                                                     "bootstrap.checkpoint",
                                                     ".kafka_cleanshutdown",
-                                                    kMeta,
+                                                    file_name::kMetaProperties,
                                                     "cleaner-offset-checkpoint",
                                                     "log-start-offset-checkpoint",
                                                     "recovery-point-offset-checkpoint",
@@ -92,7 +91,7 @@ std::optional<std::string> cluster_id_in(const fs::path& meta) {
 }  // namespace
 
 LogDirectory look_at_log_directory(const fs::path& path) {
-    LogDirectory out{.path = path, .cluster_id = cluster_id_in(path / kMeta)};
+    LogDirectory out{.path = path, .cluster_id = cluster_id_in(path / file_name::kMetaProperties)};
     std::error_code error;
     for (const auto& entry : fs::directory_iterator(path, error)) {
         const auto name = entry.path().filename().string();
@@ -112,7 +111,7 @@ LogDirectory look_at_log_directory(const fs::path& path) {
     std::ranges::sort(out.others);
     std::ranges::sort(out.foreign);
     std::ranges::sort(out.made_by_kafka, {}, [](const fs::path& made) {
-        return std::pair(made.filename() == kMeta, made);
+        return std::pair(made.filename() == file_name::kMetaProperties, made);
     });
     return out;
 }
