@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <utility>
 
 #include "common/agent_api/at_once.hpp"
@@ -58,16 +59,9 @@ class NewestEvents {
 
     Json::Value list() const {
         Json::Value out(Json::arrayValue);
-        for (const auto& [time, event] : events_) {
+        for (const auto& event : events_ | std::views::values) {
             const auto& [node, line] = event;
-            out.append(json_object({{"ts", time},
-                                    {"node", node},
-                                    {"level", line.level},
-                                    {"kind", line.kind},
-                                    {"state", line.state},
-                                    {"code", line.code},
-                                    {"message", line.message},
-                                    {"by", line.by}}));
+            out.append(event_to_json(line, node));
         }
         return out;
     }

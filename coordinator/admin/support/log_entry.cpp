@@ -57,4 +57,15 @@ std::string masked_log_line(std::string_view json) {
     return to_json(*entry) + '\n';
 }
 
+Json::Value event_to_json(const LogLine& line, std::string_view node) {
+    return json_object({{"ts", line.ts},
+                        {"node", std::string(node)},
+                        {"level", line.level},
+                        {"kind", line.kind},
+                        {"state", line.state},
+                        {"code", line.code},
+                        {"message", line.message},
+                        {"by", line.by}});
+}
+
 }  // namespace ballast

@@ -1,6 +1,8 @@
 // One entry of a node's log or events, as the agent's API returns it.
 #pragma once
 
+#include <json/forwards.h>
+
 #include <array>
 #include <string>
 #include <string_view>
@@ -31,5 +33,8 @@ Result<LogLine> parse_log_line(std::string_view json);
 // The same line with the secrets in its message and stack trace masked, and with a line feed.
 // Empty if the line is not a JSON object.
 std::string masked_log_line(std::string_view json);
+
+// An event of this node, as the API and `ballast events` give it.
+Json::Value event_to_json(const LogLine& line, std::string_view node);
 
 }  // namespace ballast

@@ -45,14 +45,7 @@ std::string event_text(const LogLine& line, std::string_view node, std::size_t n
 }
 
 std::string event_json(const LogLine& line, std::string_view node) {
-    return json_line(json_object({{"ts", line.ts},
-                                  {"node", std::string(node)},
-                                  {"level", line.level},
-                                  {"kind", line.kind},
-                                  {"state", line.state},
-                                  {"code", line.code},
-                                  {"message", line.message},
-                                  {"by", line.by}}));
+    return json_line(event_to_json(line, node));
 }
 
 }  // namespace ballast::cli
