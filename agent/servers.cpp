@@ -4,7 +4,10 @@
 #include <boost/asio/detached.hpp>
 #include <utility>
 
+#include "agent/start/peer_revocations.hpp"
+#include "agent/watch/certificate_fetch.hpp"
 #include "agent/watch/listener_renewal.hpp"
+#include "common/tls/chain_expiry.hpp"
 #include "common/tls/node_files.hpp"
 
 namespace ballast::agent {
@@ -33,6 +36,15 @@ Result<void> Servers::listen() {
                                               .warnings = of_listeners_,
                                               .expiries = api_.listener_certificates}),
                           boost::asio::detached);
+    if (in_.identity.deployment == Deployment::kubernetes) {
+        boost::asio::co_spawn(executor_,
+                              fetch_renewed_certificates({.folders = api_.folders,
+                                                          .node = in_.identity.name,
+                                                          .disk = api_.log_readers,
+                                                          .log = in_.log}),
+                              boost::asio::detached);
+    }
+    boost::asio::co_spawn(executor_, follow_revocations(api_, in_.log), boost::asio::detached);
     probes_ = std::make_unique<ProbePort>(executor_, make_probe_routes(api_), in_.log);
     probes_->listen(in_.identity.address, in_.identity.ports.probes);
     open_metrics_port();
@@ -70,6 +82,15 @@ std::vector<Finding> Servers::warnings() const {
              .reason = "the node's metrics cannot be scraped: " + metrics_->why_closed(),
              .next_step =
                  "fix the problem that the reason describes; the agent retries automatically"});
+    }
+    const auto now = api_.clock.wall();
+    if (const auto expiry = metrics_ ? metrics_->certificate_expiry() : std::nullopt;
+        expiry && tls::expiry_stage(*expiry, now) != tls::ExpiryStage::valid) {
+        found.push_back({.code = "METRICS_CERTIFICATE_EXPIRING",
+                         .reason = tls::describe_expiry(*expiry, "the metrics port", now),
+                         .next_step = "replace the certificate and the key that " +
+                                      in_.web.string() +
+                                      " names; the agent loads them without a restart"});
     }
     return found;
 }

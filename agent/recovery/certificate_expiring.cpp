@@ -1,7 +1,7 @@
 // Condition: the node's own certificate ends soon, or has ended.
 //
 // Detects: less than 60 days left: CERTIFICATE_EXPIRING; none: CERTIFICATE_EXPIRED.
-// Safe action: a warning. Kafka and ZooKeeper run on; only who asks the agent is refused.
+// Safe action: a warning. Kafka and ZooKeeper run on, but new TLS connections fail.
 // Refuses: to make itself a certificate: the cluster's authority is not on the node.
 #include <fmt/format.h>
 
@@ -13,24 +13,25 @@ namespace certificate_expiring {
 namespace {
 
 constexpr std::string_view kCode = "CERTIFICATE_EXPIRING";
-constexpr std::chrono::days kEarly{60};
 
 std::optional<Finding> while_running(const RunningFacts& facts) {
-    if (!facts.certificate_left || *facts.certificate_left >= kEarly) {
+    if (!facts.certificate_left || *facts.certificate_left >= facts.certificate_warning) {
         return std::nullopt;
     }
     const auto left = *facts.certificate_left;
     if (left > std::chrono::seconds{0}) {
         return Finding{
             .code = std::string(kCode),
-            .reason = fmt::format("the node's certificate expires in {}", format_duration(left)),
+            .reason = fmt::format("the node's certificate expires in {}, at {}",
+                                  format_duration(left), to_rfc3339(facts.certificate_expires)),
             .next_step = remedy(facts.deployment, Remedy::renew_certificate)};
     }
-    return Finding{.code = "CERTIFICATE_EXPIRED",
-                   .reason = fmt::format("the node's certificate expired {} ago, so the agent "
-                                         "cannot be queried or controlled over mTLS",
-                                         format_duration(-left)),
-                   .next_step = remedy(facts.deployment, Remedy::renew_certificate)};
+    return Finding{
+        .code = "CERTIFICATE_EXPIRED",
+        .reason = fmt::format("the node's certificate expired {} ago, at {}, so new TLS "
+                              "connections to the node and its agent fail",
+                              format_duration(-left), to_rfc3339(facts.certificate_expires)),
+        .next_step = remedy(facts.deployment, Remedy::renew_certificate)};
 }
 
 }  // namespace

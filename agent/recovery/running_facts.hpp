@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "agent/recovery/start_facts.hpp"
+#include "common/base/clock.hpp"
 
 namespace ballast::agent {
 
@@ -26,8 +27,10 @@ struct RunningFacts {
     std::chrono::milliseconds clock_jump{0};  // of the wall clock against the steady one
     // Of the node's own certificate; below 0 when it has expired, empty where it is not known.
     std::optional<std::chrono::seconds> certificate_left;
-    bool recovering = false;                   // the broker reads its logs
-    std::chrono::milliseconds no_progress{0};  // in the recovery
+    WallTime certificate_expires = {};
+    std::chrono::seconds certificate_warning = std::chrono::days{60};  // as tls::warning_period()
+    bool recovering = false;                                           // the broker reads its logs
+    std::chrono::milliseconds no_progress{0};                          // in the recovery
 };
 
 }  // namespace ballast::agent

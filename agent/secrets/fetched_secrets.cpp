@@ -159,6 +159,15 @@ std::vector<Finding> FetchedSecrets::warnings() const {
                  .next_step = "fix the problem; the secret is requested again automatically"});
         }
     }
+    if (const auto expires =
+            store_ && !kept_.empty() ? store_->token_expires_soon() : std::nullopt) {
+        found.push_back({.code = "VAULT_TOKEN_EXPIRING",
+                         .reason = fmt::format("the node's Vault token cannot be extended beyond "
+                                               "{}, and it gets no secrets after that",
+                                               to_rfc3339(*expires)),
+                         .next_step = "create a token with `vault token create -period=24h`, and "
+                                      "write it to the file that secrets.vault.credentials names"});
+    }
     return found;
 }
 

@@ -8,6 +8,7 @@
 #include <boost/asio/thread_pool.hpp>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "agent/secrets/wanted_secrets.hpp"
@@ -44,6 +45,8 @@ class SecretStore {
     virtual boost::asio::awaitable<Result<SecretFiles>> fetch(WantedSecret wanted) = 0;
     // So that the login of now is still good when it is needed. Errors: as above.
     virtual boost::asio::awaitable<Result<void>> keep_login() = 0;
+    // When the token that the store was given expires, if that is soon and it cannot be extended.
+    virtual std::optional<WallTime> token_expires_soon() const { return std::nullopt; }
 };
 
 // `disk` takes what blocks.

@@ -11,6 +11,7 @@
 #include "common/document/vault.hpp"
 #include "common/net/address.hpp"
 #include "common/net/blocking.hpp"
+#include "common/tls/chain_expiry.hpp"
 #include "common/tls/signing_request.hpp"
 #include "common/tls/system_ca_bundle.hpp"
 
@@ -121,10 +122,17 @@ VaultStore::Awaitable<void> VaultStore::log_in(http::KeptClient& client) {
            co_await run_blocking(disk_, [this] { return read_credentials(settings_, node_); }));
     Result<VaultToken> token;
     if (settings_.login == "token") {
+        if (token_ != shown["token"].asString()) {
+            token_first_seen_ = clock_.wall();
+            token_final_expiry_.reset();
+        }
         wipe(token_);
         token_ = shown["token"].asString();
         const auto answer = co_await ask(client, "GET", "auth/token/lookup-self");
         token = answer ? read_vault_token(*answer) : std::unexpected(answer.error());
+        if (token && !token->renewable && token->life.count() > 0) {
+            token_final_expiry_ = clock_.wall() + token->life;
+        }
     } else {
         const auto& mount = settings_.mount.empty() ? settings_.login : settings_.mount;
         const auto answer =
@@ -150,6 +158,10 @@ VaultStore::Awaitable<void> VaultStore::ready_login(http::KeptClient& client) {
         const auto token = answer ? read_vault_login(*answer) : std::unexpected(answer.error());
         if (token && login_) {
             login_ = renewed(*login_, token->life, clock_.steady());
+            if (settings_.login == "token" && token->life.count() > 0 &&
+                token->life < login_->first) {
+                token_final_expiry_ = clock_.wall() + token->life;
+            }
             co_return Result<void>{};
         }
     }
@@ -157,6 +169,15 @@ VaultStore::Awaitable<void> VaultStore::ready_login(http::KeptClient& client) {
     // Where it failed, the one of before may still do.
     const bool lasts = login_ && !has_ended(*login_, clock_.steady());
     co_return lasts ? Result<void>{} : entered;
+}
+
+// As for a certificate, the warning comes after the moment at which Vault Agent would replace it.
+std::optional<WallTime> VaultStore::token_expires_soon() const {
+    const bool is_soon =
+        token_final_expiry_ &&
+        tls::expiry_stage({.from = token_first_seen_, .until = *token_final_expiry_},
+                          clock_.wall()) != tls::ExpiryStage::valid;
+    return is_soon ? token_final_expiry_ : std::nullopt;
 }
 
 net::awaitable<Result<void>> VaultStore::keep_login() {

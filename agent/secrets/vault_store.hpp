@@ -19,6 +19,7 @@ class VaultStore final : public SecretStore {
 
     boost::asio::awaitable<Result<SecretFiles>> fetch(WantedSecret wanted) override;
     boost::asio::awaitable<Result<void>> keep_login() override;
+    std::optional<WallTime> token_expires_soon() const override;
 
   private:
     document::Vault settings_;
@@ -27,6 +28,9 @@ class VaultStore final : public SecretStore {
     const Clock& clock_;
     std::string token_;
     std::optional<LoginLife> login_;
+    // Of a token from a file.
+    WallTime token_first_seen_;
+    std::optional<WallTime> token_final_expiry_;  // once it is known that no renewal extends it
 
     template <class T>
     using Awaitable = boost::asio::awaitable<Result<T>>;

@@ -7,15 +7,19 @@
 #include <boost/asio/post.hpp>
 #include <boost/asio/use_awaitable.hpp>
 
+#include "agent/facts/command_line.hpp"
 #include "agent/facts/disk_needs.hpp"
 #include "agent/facts/disk_space.hpp"
 #include "agent/facts/log_dir.hpp"
 #include "agent/node/accepted_document.hpp"
 #include "agent/node/metadata_volume.hpp"
+#include "agent/node/scram_correction.hpp"
 #include "agent/recovery/conditions.hpp"
 #include "agent/start/start_sequence.hpp"
+#include "common/base/files.hpp"
 #include "common/base/memory_maps.hpp"
 #include "common/tls/authority.hpp"
+#include "common/tls/lifetimes.hpp"
 
 namespace ballast::agent {
 namespace {
@@ -36,24 +40,30 @@ struct DiskLook {
     std::vector<DirFacts> dirs;
     std::int64_t needed_free_bytes = 0;
     std::optional<WallTime> certificate_expires;
+    std::chrono::seconds certificate_warning{};
     std::int64_t memory_maps = 0;
     std::int64_t most_memory_maps = 0;
     std::optional<bool> metadata_log_empty;
     std::optional<bool> has_cluster_id;
     agent_api::LogPosition recovery;
+    std::optional<Finding> uncorrected;
 };
 
 DiskLook look_at_disks(const PreparationInputs& inputs, pid_t jvm) {
     DiskLook look;
     look.memory_maps = jvm == 0 ? 0 : count_memory_maps(jvm);
     look.most_memory_maps = read_most_memory_maps();
-    if (const auto expiry = tls::certificate_expiry(inputs.folders.certificate())) {
-        look.certificate_expires = *expiry;
+    if (const auto validity = tls::validity(read_file(inputs.folders.certificate()).value_or(""))) {
+        look.certificate_expires = validity->until;
+        look.certificate_warning = tls::warning_period(tls::lifetime_of(*validity));
     }
     const auto document = load_accepted(inputs.folders);
     if (!document) {
         return look;
     }
+    look.uncorrected = missing_scram_correction(
+        inputs, *document,
+        command_words(read_file(fmt::format("/proc/{}/cmdline", jvm)).value_or("")));
     const auto paths = paths_of(inputs.folders, inputs.identity);
     for (const auto& path : data_dirs(*document, inputs.identity.role, paths)) {
         look.dirs.push_back(look_at_disk(path));
@@ -88,6 +98,7 @@ struct RunningWatch::State : std::enable_shared_from_this<State> {
     bool ended = false;
     std::optional<WallTime> certificate_expires;
     std::optional<Finding> next_start;
+    std::optional<Finding> uncorrected;
     bool looking_at_next_start = false;
     std::vector<std::shared_ptr<Question>> questions;  // that this look answers
     std::optional<SteadyTime> answered;                // the last question
@@ -129,6 +140,7 @@ struct RunningWatch::State : std::enable_shared_from_this<State> {
         facts.recovering = seen.recovering;
         facts.no_progress = seen.no_progress;
         if (certificate_expires) {
+            facts.certificate_expires = *certificate_expires;
             facts.certificate_left = std::chrono::duration_cast<std::chrono::seconds>(
                 *certificate_expires - parts.clock.wall());
         }
@@ -139,7 +151,10 @@ struct RunningWatch::State : std::enable_shared_from_this<State> {
             // One that has not served yet may wait for others without doing anything.
             facts.cpu_idle = seen.served ? activity.cpu_idle : std::chrono::milliseconds{0};
             facts.disk_wait = activity.disk_wait;
-            const auto findings = find_while_running(facts);
+            auto findings = find_while_running(facts);
+            if (uncorrected && seen.served) {
+                findings.push_back(*uncorrected);
+            }
             // What holds it is looked at more often: who mends it does not want to wait.
             const int pause = next_start ? kLooksBetweenDisks : kLooksBetweenNextStarts;
             if (seen.served && (looks % pause == 0 || !same_codes(findings))) {
@@ -191,9 +206,11 @@ struct RunningWatch::State : std::enable_shared_from_this<State> {
                 self->metadata_log_empty = look.metadata_log_empty;
                 self->has_cluster_id = look.has_cluster_id;
                 self->recovery = look.recovery;
+                self->uncorrected = std::move(look.uncorrected);
                 self->facts.dirs = std::move(look.dirs);
                 self->facts.needed_free_bytes = look.needed_free_bytes;
                 self->certificate_expires = look.certificate_expires;
+                self->facts.certificate_warning = look.certificate_warning;
             });
         });
     }
@@ -213,6 +230,7 @@ void RunningWatch::start(pid_t jvm) {
     state_->facts.dirs.clear();  // of before a repair, perhaps
     state_->process = {};
     state_->next_start.reset();
+    state_->uncorrected.reset();
     state_->answered.reset();
     state_->warned.reset();
     state_->look_at_disks_later();

@@ -70,14 +70,15 @@ std::vector<agent_api::Symptom> check_connections(const ConnectionLimits& limits
 net::awaitable<Result<BrokerProperties>> ask_own_settings(std::optional<kafka::Connection>* kept,
                                                           NodeIdentity identity,
                                                           kafka::DescribeConfigs request) {
-    constexpr std::chrono::seconds kLimit{2};
+    constexpr std::chrono::seconds kRequestLimit{2};
     auto connection = std::exchange(*kept, std::nullopt);
     if (!connection) {
-        CO_TRY(connection, co_await log_in(BrokerLogin::of(identity), "ballast-agent", kLimit));
+        CO_TRY(connection,
+               co_await log_in(BrokerLogin::of(identity), "ballast-agent", kRequestLimit));
     }
     CO_TRY(const auto answer, co_await connection->exchange().ask(
                                   kafka::ApiKey::describe_configs, encode_describe_configs(request),
-                                  kafka::decode_describe_configs, {.time = kLimit}));
+                                  kafka::decode_describe_configs, {.time = kRequestLimit}));
     *kept = std::move(connection);
     if (answer.size() != 1 || answer.front().error != 0) {
         co_return fail(ErrorKind::refused, "the broker did not describe the settings");

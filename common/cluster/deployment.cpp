@@ -45,9 +45,11 @@ Advice advice_for(Remedy wanted) {
             return {
                 "run `ballast up` to issue a new certificate; this also works on a running cluster "
                 "and restarts nothing",
-                "a joined host renews it automatically, so check `ballast hosts`; any other host "
-                "needs a new host bundle",
-                "run `ballast roll` to load the certificate that the coordinator has renewed"};
+                "a joined host renews it automatically, so check `ballast hosts`; for any other "
+                "host, run `ballast nodes prepare`, install its new bundle with `ballast node "
+                "install`, and restart its units",
+                "the pod has not fetched a renewed one from the coordinator; run `ballast roll`, "
+                "or delete the pod if its certificate has expired"};
     }
     std::unreachable();
 }

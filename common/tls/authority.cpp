@@ -250,7 +250,11 @@ Result<Credentials> Authority::issue(const CertificateRequest& request) const {
     X509* leaf = certificate.get();
     const bool serves = request.role == Role::node || request.role == Role::coordinator;
     const char* usage = serves ? "serverAuth,clientAuth" : "clientAuth";
-    if (leaf == nullptr || X509_set_issuer_name(leaf, X509_get_subject_name(ca)) != 1 ||
+    const time_t earliest = request.begins_after.time_since_epoch().count() + 1;
+    if (leaf == nullptr ||
+        (ASN1_TIME_cmp_time_t(X509_get0_notBefore(leaf), earliest) < 0 &&
+         ASN1_TIME_set(X509_getm_notBefore(leaf), earliest) == nullptr) ||
+        X509_set_issuer_name(leaf, X509_get_subject_name(ca)) != 1 ||
         !add_extension(leaf, ca, NID_basic_constraints, "critical,CA:FALSE") ||
         !add_extension(leaf, ca, NID_key_usage, "critical,digitalSignature") ||
         !add_extension(leaf, ca, NID_ext_key_usage, usage) ||
@@ -261,6 +265,22 @@ Result<Credentials> Authority::issue(const CertificateRequest& request) const {
         return crypto_failed("cannot issue a certificate for " + request.name);
     }
     return to_pem(leaf, request.signing_request.empty() ? key.get() : nullptr);
+}
+
+Result<std::string> Authority::renew(std::string_view certificate,
+                                     std::chrono::seconds valid_for) const {
+    const auto leaf = parse_certificate(certificate);
+    if (!leaf) {
+        return fail(ErrorKind::invalid, "the input is not a PEM certificate");
+    }
+    if (!set_random_serial(leaf.get()) ||
+        X509_gmtime_adj(X509_getm_notBefore(leaf.get()), -kClockSlack.count()) == nullptr ||
+        X509_gmtime_adj(X509_getm_notAfter(leaf.get()), valid_for.count()) == nullptr ||
+        X509_sign(leaf.get(), impl_->key.get(), EVP_sha256()) == 0) {
+        return crypto_failed("cannot renew a certificate");
+    }
+    TRY(const auto renewed, to_pem(leaf.get(), nullptr));
+    return renewed.certificate;
 }
 
 Result<Credentials> Authority::credentials() const {

@@ -40,6 +40,8 @@ struct CertificateRequest {
     std::chrono::seconds valid_for = std::chrono::days(730);
     // PKCS#10 in PEM, in place of `key`. Only its public key is used, and no key is returned.
     std::string_view signing_request = {};
+    // Its validity begins after this time, so that a revocation up to then does not cover it.
+    std::chrono::sys_seconds begins_after = {};
 };
 
 struct Validity {
@@ -71,6 +73,9 @@ class Authority {
     // Nodes and coordinators get serverAuth and clientAuth, the others clientAuth. Errors: invalid
     // (an address that is none, a name too long or empty), internal.
     Result<Credentials> issue(const CertificateRequest& request) const;
+    // Returns the certificate with a new serial number and validity. The caller has checked that
+    // this CA signed it. Errors: invalid, internal.
+    Result<std::string> renew(std::string_view certificate, std::chrono::seconds valid_for) const;
     // The CA's own certificate and key as PEM. Errors: internal.
     Result<Credentials> credentials() const;
 

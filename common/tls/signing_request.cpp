@@ -56,6 +56,19 @@ Result<Key> generate_key(KeyKind kind, int least_bits) {
                                    : EVP_RSA_gen(*bits));
 }
 
+Result<std::string> request_text(const std::vector<std::string>& hosts, const Key& key) {
+    TRY(const auto names, alternative_names(hosts));
+    const Request request(X509_REQ_new());
+    const Buffer text(BIO_new(BIO_s_mem()));
+    if (hosts.empty() || !key || !request || !text ||
+        !fill(request.get(), key.get(), certificate_name(hosts.front()), names) ||
+        PEM_write_bio_X509_REQ(text.get(), request.get()) != 1) {
+        ERR_clear_error();
+        return fail(ErrorKind::internal, "cannot create a certificate signing request");
+    }
+    return text_in(text);
+}
+
 }  // namespace
 
 // Inputs are checked, because the syntax has separators.
@@ -71,17 +84,14 @@ Result<std::string> alternative_names(const std::vector<std::string>& addresses)
 
 Result<SigningRequest> make_signing_request(const std::vector<std::string>& hosts, KeyKind kind,
                                             int least_bits) {
-    TRY(const auto names, alternative_names(hosts));
     TRY(const Key key, generate_key(kind, least_bits));
-    const Request request(X509_REQ_new());
-    const Buffer text(BIO_new(BIO_s_mem()));
-    if (hosts.empty() || !key || !request || !text ||
-        !fill(request.get(), key.get(), certificate_name(hosts.front()), names) ||
-        PEM_write_bio_X509_REQ(text.get(), request.get()) != 1) {
-        ERR_clear_error();
-        return fail(ErrorKind::internal, "cannot create a certificate signing request");
-    }
-    return SigningRequest{.text = text_in(text), .key = to_pem(key)};
+    TRY(auto text, request_text(hosts, key));
+    return SigningRequest{.text = std::move(text), .key = to_pem(key)};
+}
+
+Result<std::string> signing_request_for(const std::vector<std::string>& hosts,
+                                        std::string_view key) {
+    return request_text(hosts, parse_key(key));
 }
 
 }  // namespace ballast::tls

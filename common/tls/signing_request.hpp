@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "common/base/result.hpp"
@@ -21,6 +22,10 @@ struct SigningRequest {
 // Errors: invalid (a host that is none, or a key larger than RSA 8192 or P-521), internal.
 Result<SigningRequest> make_signing_request(const std::vector<std::string>& hosts, KeyKind kind,
                                             int least_bits = 0);
+
+// The same for a private key that exists, in PEM.
+Result<std::string> signing_request_for(const std::vector<std::string>& hosts,
+                                        std::string_view key);
 
 // The value of subjectAltName in OpenSSL's syntax: "IP:127.0.0.1,DNS:a". Errors: invalid.
 Result<std::string> alternative_names(const std::vector<std::string>& addresses);

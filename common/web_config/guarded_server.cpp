@@ -41,6 +41,7 @@ struct Loaded {
     WebConfig config;
     tls::Context context;
     Stamps files;
+    std::optional<tls::ChainExpiry> expiry;
 };
 
 Result<void> load(const std::filesystem::path& file, Loaded& loaded) {
@@ -54,6 +55,11 @@ Result<void> load(const std::filesystem::path& file, Loaded& loaded) {
             }
         }
         TRY(loaded.context, tls::server_context(*options));
+        const auto& pem = options->certificate;
+        if (const auto expiry = tls::chain_expiry(
+                pem.file.empty() ? pem.text : read_file(pem.file).value_or(""), "")) {
+            loaded.expiry = *expiry;
+        }
         OPENSSL_cleanse(options->key.text.data(), options->key.text.size());
     }
     return {};
@@ -213,6 +219,10 @@ void GuardedServer::listen(const std::string& address, std::uint16_t port) {
     if (state_->open || !state_->in.file.empty()) {
         net::co_spawn(executor_, State::watch(state_), [](const std::exception_ptr&) {});
     }
+}
+
+const std::optional<tls::ChainExpiry>& GuardedServer::certificate_expiry() const {
+    return state_->loaded.expiry;
 }
 
 const std::string& GuardedServer::why_closed() const {

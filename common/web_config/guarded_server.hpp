@@ -7,10 +7,12 @@
 #include <filesystem>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "common/http/server.hpp"
+#include "common/tls/chain_expiry.hpp"
 #include "common/web_config/basic_auth.hpp"
 #include "common/web_config/web_config.hpp"
 
@@ -40,6 +42,8 @@ class GuardedServer {
     void listen(const std::string& address, std::uint16_t port);
     // Why it listens to nobody; empty while it does.
     const std::string& why_closed() const;
+    // Of the certificate that it presents; nothing without TLS.
+    const std::optional<tls::ChainExpiry>& certificate_expiry() const;
     std::uint16_t port() const { return server_->port(); }
 
   private:

@@ -84,6 +84,9 @@ void take_over(const agent_api::NodeReport& report, NodeView& node) {
     node.placement = parse_placement(report.placement.value_or(""));
     node.fenced_coordinator = report.fenced_coordinator.value_or("");
     node.drains_digest = report.drains_digest;
+    node.revocations_held = report.revocations_held;
+    node.revocations_obstacle = report.revocations_obstacle.value_or("");
+    node.certificate_expires = report.certificate_expires;
     node.unserved_certificate.clear();
     node.symptoms = report.symptoms;
     node.conditions.clear();

@@ -15,7 +15,9 @@
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/structured_output.hpp"
 #include "coordinator/host/client/suggestion.hpp"
+#include "coordinator/host/client/workstation_renewal.hpp"
 #include "coordinator/state/cluster_folder.hpp"
+#include "coordinator/state/cluster_index.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -44,6 +46,10 @@ int run_command(const Invocation& invocation, const std::vector<std::string>& wo
     }
     const ClusterChoice choice{invocation.name, invocation.dir, say_acting_directly_once(terminal)};
     complete_suggestions(choice, terminal);
+    if (const auto folder = find_cluster(choice.name, choice.dir)) {
+        // If this keeps failing, `ballast status` says when the certificate expires.
+        (void)renew_workstation_certificate(*folder, SystemClock().wall());
+    }
     if (const auto meant = check_bootstrap(invocation.bootstrap, choice); !meant) {
         return report_error(terminal, meant.error());
     }

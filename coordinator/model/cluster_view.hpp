@@ -104,6 +104,7 @@ struct NodeView {
     };
     std::vector<Condition> conditions = {};  // the warnings of its agent
     std::shared_ptr<const agent_api::Symptoms> symptoms = {};
+    std::optional<WallTime> certificate_expires = {};
     // Whether its replicas are in sync, and why not. See note_catch_up().
     enum class Sync : std::uint8_t { catching_up, in_sync, pushed_out };
     Sync sync = Sync::catching_up;
@@ -111,6 +112,9 @@ struct NodeView {
     std::string stopped_for = {};              // See agent_api::stop_purpose().
     bool restart_helps = false;                // A requested restart gets past next_start_held.
     std::int64_t agent_pid = 0;
+    // These two are as in its report. An agent of 0.4.0 has no value for the first.
+    std::optional<std::string> revocations_held = {};
+    std::string revocations_obstacle = {};
 };
 
 // The ports that the voters have announced in the metadata log.

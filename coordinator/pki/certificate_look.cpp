@@ -10,6 +10,7 @@
 
 #include "common/base/bytes.hpp"
 #include "common/tls/handles.hpp"
+#include "common/tls/lifetimes.hpp"
 
 namespace ballast {
 namespace {
@@ -61,9 +62,17 @@ std::string key_fingerprint(std::string_view certificate) {
 }
 
 bool is_renewal_due(const CertificateLook& certificate, WallTime now) {
-    const WallTime::duration least = std::chrono::days(60);
-    const auto third = (certificate.ends - certificate.begins) / 3;
-    return certificate.ends - now < std::max(least, third);
+    return tls::is_renewal_due({.from = certificate.begins, .until = certificate.ends}, now);
+}
+
+bool is_worth_renewing(const CertificateLook& certificate, WallTime ca_expires, WallTime now) {
+    const auto wanted = tls::own_lifetime().value_or(tls::kUsualLifetime);
+    const bool lasts_too_long =
+        wanted != tls::kUsualLifetime &&
+        tls::lifetime_of({.from = certificate.begins, .until = certificate.ends}) > 2 * wanted;
+    const bool gains =
+        now < certificate.begins || ca_expires - certificate.ends > std::chrono::days(1);
+    return lasts_too_long || (gains && is_renewal_due(certificate, now));
 }
 
 }  // namespace ballast

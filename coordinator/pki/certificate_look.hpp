@@ -26,7 +26,11 @@ bool has_names(std::string_view certificate, const std::vector<std::string>& nam
 // A short digest of its public key, which a renewal keeps. Empty if the text is no certificate.
 std::string key_fingerprint(std::string_view certificate);
 
-// Early: less than a third of its life or 60 days are left. Pure.
+// As tls::is_renewal_due().
 bool is_renewal_due(const CertificateLook& certificate, WallTime now);
+
+// For a node, a host, an operator or the coordinator. No certificate outlasts the CA, so a renewal
+// near the CA's expiry would gain nothing.
+bool is_worth_renewing(const CertificateLook& certificate, WallTime ca_expires, WallTime now);
 
 }  // namespace ballast

@@ -9,16 +9,13 @@
 #include "common/base/files.hpp"
 #include "common/base/units.hpp"
 #include "common/document/listeners.hpp"
+#include "common/tls/lifetimes.hpp"
 #include "coordinator/pki/authorities.hpp"
 #include "coordinator/pki/certificate_look.hpp"
 #include "coordinator/state/helm_release.hpp"
 
 namespace ballast {
 namespace {
-
-constexpr std::chrono::days kToldEarly{60};
-// Each client that trusts the old one has to hear of the new one: time for that.
-constexpr std::chrono::days kAuthorityToldEarly{365};
 
 bool is_there(const std::filesystem::path& file) {
     std::error_code error;
@@ -48,6 +45,12 @@ Result<void> create_authority(const ClusterFolder& folder, const std::string& cl
     return write_pair(credentials, folder.ca_certificate(), folder.ca_key(), calls);
 }
 
+// Nothing that the authority signs is valid for longer than the authority itself.
+Result<std::chrono::seconds> lifetime_under(WallTime ca_ends, WallTime now) {
+    TRY(const auto lifetime, tls::own_lifetime());
+    return std::min(lifetime, std::chrono::duration_cast<std::chrono::seconds>(ca_ends - now));
+}
+
 // Gives out certificates; reads the authority's key only when one is to be made.
 class Issuer {
   public:
@@ -74,8 +77,7 @@ class Issuer {
             }
             TRY(authority_, std::move(loaded));
         }
-        // Nothing that it signs is valid for longer than the authority itself.
-        request.valid_for = std::min(request.valid_for, left());
+        TRY(request.valid_for, lifetime_under(ca_ends_, now_));
         // For the same key, so that only one file changes: a node must never have half a pair.
         request.key = need == Need::unfit ? std::string_view() : std::string_view(*key_text);
         TRY(const auto made, authority_->issue(request));
@@ -96,10 +98,6 @@ class Issuer {
     std::optional<tls::Authority> authority_;
     int made_ = 0;
 
-    std::chrono::seconds left() const {
-        return std::chrono::duration_cast<std::chrono::seconds>(ca_ends_ - now_);
-    }
-
     Need need_of(const std::filesystem::path& certificate, const Result<std::string>& key_text,
                  const std::vector<std::string>& names) const {
         const auto certificate_text = read_file(certificate);
@@ -113,10 +111,8 @@ class Issuer {
         if (!look->is_of_authority && is_of_any(*certificate_text, authorities_.others)) {
             return Need::now;  // of the one that goes
         }
-        // Else it is as long as the authority lasts already.
-        const bool gains = ca_ends_ - look->ends > std::chrono::days(1);
         const bool is_due =
-            (gains && is_renewal_due(*look, now_)) || !has_names(*certificate_text, names);
+            is_worth_renewing(*look, ca_ends_, now_) || !has_names(*certificate_text, names);
         const bool renews = look->is_of_authority && is_due;  // else it is a person's own
         return !renews ? Need::none : look->ends <= now_ ? Need::now : Need::soon;
     }
@@ -235,10 +231,25 @@ Result<std::string> sign_certificate(const ClusterFolder& folder, tls::Certifica
     TRY(const auto authorities, read_authorities(folder));
     TRY(const auto expires, tls::not_after(authorities.signing));
     TRY(const auto authority, load_authority(folder));
-    wanted.valid_for =
-        std::min(wanted.valid_for, std::chrono::duration_cast<std::chrono::seconds>(expires - now));
+    TRY(wanted.valid_for, lifetime_under(expires, now));
     TRY(const auto issued, authority.issue(wanted));
     return issued.certificate;
+}
+
+Result<bool> renew_if_due(const ClusterFolder& folder, const std::filesystem::path& file,
+                          WallTime now, FileCalls& calls) {
+    TRY(const auto certificate, read_file(file));
+    TRY(const auto authorities, read_authorities(folder));
+    TRY(const auto ca_ends, tls::not_after(authorities.signing));
+    TRY(const auto look, look_at_certificate(certificate, "", authorities.signing));
+    if (!look.is_of_authority || !is_worth_renewing(look, ca_ends, now)) {
+        return false;
+    }
+    TRY(const auto authority, load_authority(folder));
+    TRY(const auto lifetime, lifetime_under(ca_ends, now));
+    TRY(const auto renewed, authority.renew(certificate, lifetime));
+    TRY_VOID(write_file_durably(file, renewed, kPrivateFile, calls));
+    return true;
 }
 
 Result<tls::Authority> load_authority(const ClusterFolder& folder) {
@@ -255,7 +266,7 @@ std::vector<std::string> ending_certificates(const ClusterFolder& folder, WallTi
     struct Row {
         const char* whose;
         std::filesystem::path file;
-        std::chrono::days early;
+        std::optional<std::chrono::seconds> early;
         std::string next;
     };
     const bool is_workstation = is_on_machines(folder);
@@ -265,17 +276,20 @@ std::vector<std::string> ending_certificates(const ClusterFolder& folder, WallTi
         {"the cluster's CA certificate", folder.ca_certificate(), kAuthorityToldEarly,
          "all certificates of the cluster expire with it; run `ballast certificates rotate --ca` "
          "to rotate the CA without downtime"},
-        {"the operator's certificate", folder.operator_certificate(), kToldEarly, renew},
+        {"the operator's certificate", folder.operator_certificate(), {}, renew},
         // A workstation has at most an old copy of it.
-        {"the coordinator's certificate", is_workstation ? "" : folder.coordinator().certificate(),
-         kToldEarly, renew}};
+        {"the coordinator's certificate",
+         is_workstation ? "" : folder.coordinator().certificate(),
+         {},
+         renew}};
     std::vector<std::string> lines;
     for (const auto& row : rows) {
-        const auto ends = tls::certificate_expiry(row.file);
-        if (!ends || *ends - now >= row.early) {
+        const auto valid = tls::validity(read_file(row.file).value_or(""));
+        if (!valid || valid->until - now >=
+                          row.early.value_or(tls::warning_period(tls::lifetime_of(*valid)))) {
             continue;  // what is missing or unreadable, `up` says
         }
-        const auto left = std::chrono::duration_cast<std::chrono::seconds>(*ends - now);
+        const auto left = std::chrono::duration_cast<std::chrono::seconds>(valid->until - now);
         lines.push_back(left.count() > 0 ? fmt::format("{} expires in {}: {}", row.whose,
                                                        format_duration(left), row.next)
                                          : fmt::format("{} expired {} ago: {}", row.whose,

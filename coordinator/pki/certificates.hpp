@@ -1,6 +1,8 @@
 // The cluster's own certificate authority and the certificates it gives out.
 #pragma once
 
+#include <chrono>
+#include <filesystem>
 #include <map>
 #include <string>
 #include <vector>
@@ -14,6 +16,9 @@
 #include "coordinator/state/cluster_folder.hpp"
 
 namespace ballast {
+
+// Every client has to learn of a new CA, which takes time.
+inline constexpr std::chrono::seconds kAuthorityToldEarly = std::chrono::days{365};
 
 // By a node's name: more names for its certificate.
 using NodeNames = std::map<std::string, std::vector<std::string>>;
@@ -45,6 +50,11 @@ Result<int> ensure_coordinator_certificate(const ClusterFolder& folder, const st
 // load_authority(), and invalid for a bad request.
 Result<std::string> sign_certificate(const ClusterFolder& folder, tls::CertificateRequest wanted,
                                      WallTime now);
+
+// Renews the certificate in `file` with the same key and names, if the CA signed it and it is due.
+// Returns whether it did. Errors: as load_authority().
+Result<bool> renew_if_due(const ClusterFolder& folder, const std::filesystem::path& file,
+                          WallTime now, FileCalls& calls = system_files());
 
 // Errors: not_found, io, invalid; each names the file or its folder.
 Result<tls::Authority> load_authority(const ClusterFolder& folder);

@@ -4,6 +4,7 @@
 
 #include "common/base/json.hpp"
 #include "common/cluster/desired_state.hpp"
+#include "common/tls/lifetimes.hpp"
 #include "coordinator/pki/authorities.hpp"
 #include "coordinator/pki/certificate_look.hpp"
 #include "coordinator/pki/certificates.hpp"
@@ -62,7 +63,9 @@ Result<void> renew_from_host(const ClusterFolder& folder, WallTime now) {
         return {};
     }
     // After a crash between these two files, the next call finds that they do not match.
-    TRY(const auto issued, authority.issue({.name = "operator", .role = tls::Role::operator_}));
+    TRY(const auto lifetime, tls::own_lifetime());
+    TRY(const auto issued,
+        authority.issue({.name = "operator", .role = tls::Role::operator_, .valid_for = lifetime}));
     TRY_VOID(write_file_durably(folder.operator_key(), issued.key, kPrivateFile));
     return write_file_durably(folder.operator_certificate(), issued.certificate, kPrivateFile);
 }

@@ -19,14 +19,18 @@ namespace {
 using agent_api::Symptom;
 
 // These conditions affect clients or data, or soon will. All others are information.
-constexpr std::array<std::pair<std::string_view, Severity>, 7> kHarmfulConditions{{
+constexpr std::array<std::pair<std::string_view, Severity>, 11> kHarmfulConditions{{
+    {"CERTIFICATE_EXPIRED", Severity::critical},
+    {"CERTIFICATE_EXPIRING", Severity::warning},
     {"CORRUPT_INDEX", Severity::warning},
     {"DIRECTORY_NOT_WRITABLE", Severity::warning},
     {"DISK_NEARLY_FULL", Severity::warning},
     {"LISTENER_CERTIFICATE_EXPIRED", Severity::critical},
     {"LISTENER_CERTIFICATE_EXPIRING", Severity::warning},
+    {"METRICS_CERTIFICATE_EXPIRING", Severity::warning},
     {"TLS_HANDSHAKE_FAILS", Severity::warning},
     {"TOO_MANY_MEMORY_MAPS", Severity::warning},
+    {"VAULT_TOKEN_EXPIRING", Severity::warning},
 }};
 
 // Other findings report these.

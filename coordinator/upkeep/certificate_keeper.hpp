@@ -1,4 +1,5 @@
-// Renews the coordinator's own certificate, and reports a rotation that is not finished.
+// Renews the certificates whose files the coordinator has. It reports those that a person must
+// replace, and a rotation that is not finished.
 #pragma once
 
 #include "coordinator/admin/admin_cluster.hpp"
@@ -15,6 +16,9 @@ struct OwnCertificate {
 
 // Blocks.
 OwnCertificate review_own_certificate(const AdminCluster& cluster, WallTime now);
+
+// Returns the findings for the CA and the users. Blocks.
+std::vector<Notice> review_expiries(const AdminCluster& cluster, WallTime now);
 
 // Runs for as long as the event loop.
 boost::asio::awaitable<void> keep_own_certificate(UpkeepParts parts, Administer administer);

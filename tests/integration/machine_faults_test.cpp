@@ -298,12 +298,16 @@ TEST_F(MachineFaults, ACertificateThatEndsSoonIsTold) {
               0);
     const auto pid = faults().jvm("kafka-2");
     fs::remove(request);
+    fs::rename(authority / "ca.key", authority / "ca.key.away");  // so that nobody renews it
     fs::rename(short_lived, mine / "node.crt");
     const auto reason = faults().see("kafka-2", "CERTIFICATE_EXPIRING");
     EXPECT_THAT(reason, HasSubstr("expires in"));
     EXPECT_EQ(node("kafka-2")["state"], "SERVING");
     EXPECT_TRUE(node("kafka-2")["ready"].asBool());
     EXPECT_EQ(faults().jvm("kafka-2"), pid);
+
+    fs::rename(authority / "ca.key.away", authority / "ca.key");
+    EXPECT_TRUE(eventually([&] { return !has_condition("kafka-2", "CERTIFICATE_EXPIRING"); }));
 
     // `up` makes one that is missing.
     ASSERT_TRUE(leave(cluster(), "kafka-2"));

@@ -137,6 +137,13 @@ groups:
         annotations:
           summary: The certificate of a listener expires soon ({{ $labels.code }})
           description: Run `ballast health` to see the listener, the date and where to put a renewed certificate.
+      - alert: KafkaCredentialExpiring
+        expr: ballast_cluster_findings{code=~"CA_EXPIRING|CERTIFICATE_EXPIRING|CERTIFICATE_EXPIRED|COORDINATOR_CERTIFICATE_EXPIRING|METRICS_CERTIFICATE_EXPIRING|USER_CERTIFICATE_EXPIRING|USER_CERTIFICATE_EXPIRED|USER_CERTIFICATE_REPLACED|VAULT_TOKEN_EXPIRING", severity!="info"} > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: A certificate or token expires, and Ballast cannot replace it ({{ $labels.code }})
+          description: Run `ballast health` to see its name, the date and the command that replaces it.
       - alert: KafkaReadsFail
         expr: ballast_cluster_findings{code=~"KAFKA_READ_FAILS", severity!="info"} > 0
         for: 5m

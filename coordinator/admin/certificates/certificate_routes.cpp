@@ -6,6 +6,7 @@
 #include "common/base/json.hpp"
 #include "common/base/json_array.hpp"
 #include "coordinator/admin/admin_route.hpp"
+#include "coordinator/admin/certificates/renewed_certificates.hpp"
 #include "coordinator/admin/certificates/rotation.hpp"
 #include "coordinator/pki/certificates.hpp"
 
@@ -51,6 +52,13 @@ Result<AdminAnswer> sign_for_operator(const AdminCluster& cluster, const AdminRe
     return answer;
 }
 
+Result<AdminAnswer> show_renewed(const AdminCluster& cluster, const AdminRequest& request) {
+    AdminAnswer answer;
+    TRY(answer.body["certificate"],
+        renewed_certificate(cluster, request.http.parameters.at("name"), SystemClock().wall()));
+    return answer;
+}
+
 }  // namespace
 
 std::vector<AdminRoute> certificate_routes() {
@@ -64,10 +72,17 @@ std::vector<AdminRoute> certificate_routes() {
                             "OperatorCertificate", "OperatorCertificateRequest");
     sign.needs_coordinator_state = true;
     sign.api.session_refusal = coordinator::kSessionGetsNoCredential;
+    auto renewed = admin_route(
+        "GET", "/v1/certificates/renewed/{name}", show_renewed, "getRenewedCertificate",
+        "Returns the public certificate with which a pod or a joined host replaces its own",
+        "HostCertificate");
+    renewed.api.path = {{.name = "name", .description = "The name of the node or the host."}};
+    renewed.api.route.least = http::Role::none;
+    renewed.needs_coordinator_state = true;
     return {admin_route("GET", "/v1/certificates", list_certificates, "listCertificates",
                         "Lists the certificates, their expiry, and the ports that present them",
                         "Certificates"),
-            std::move(authorities), std::move(sign)};
+            std::move(authorities), std::move(sign), std::move(renewed)};
 }
 
 }  // namespace ballast

@@ -10,10 +10,16 @@
 #include "common/base/utf8.hpp"
 #include "common/document/checks.hpp"
 #include "common/document/listeners.hpp"
+#include "coordinator/admin/declared/declared_values.hpp"
+#include "coordinator/admin/users/enforcement.hpp"
+#include "coordinator/admin/users/revoked_users.hpp"
 #include "coordinator/admin/users/user_directory.hpp"
+#include "coordinator/admin/users/user_removal.hpp"
+#include "coordinator/credentials/user_expiry.hpp"
 #include "coordinator/pki/authorities.hpp"
 #include "coordinator/pki/certificate_look.hpp"
 #include "coordinator/state/declarations_file.hpp"
+#include "coordinator/state/revocation_file.hpp"
 
 namespace ballast {
 namespace {
@@ -55,6 +61,53 @@ std::string password_fingerprint(const std::string& user, std::string_view passw
     return sha256_hex(fmt::format("{}\n{}", user, password)).substr(0, kDigits);
 }
 
+// The lists `acls` and `quotas` can name a user whose own entry is marked for deletion.
+coordinator::Inventory still_declared(const document::Declarations& declared) {
+    coordinator::Inventory kept;
+    kept.acls = declared_acls(declared).wanted;
+    for (const auto& quota : declared_quotas(declared)) {
+        if (const auto entity = entity_of(quota); entity && !quota.is_deleted) {
+            kept.quotas[*entity] = {};
+        }
+    }
+    return kept;
+}
+
+// An external user keeps its password, which is not Ballast's.
+Result<void> remove_declared_user(const AdminCluster& cluster, const document::Document& document,
+                                  const guard::Approved<guard::UserChange>& change,
+                                  bool is_external) {
+    TRY(const auto declared, read_declarations(cluster.folder));
+    UserRemoval removal(cluster, document, change->user);
+    TRY_VOID(removal.read_rights(still_declared(declared)));
+    {
+        TRY(const auto lock, lock_state(cluster.folder));
+        auto steps = removal.steps();
+        steps.exists_elsewhere = true;
+        if (is_external) {
+            TRY_VOID(steps.revoke());
+            TRY_VOID(steps.remove_rights());
+        } else {
+            ClusterIssuer issuer(cluster, change);
+            TRY_VOID(
+                UserAccounts(users_folder(cluster.folder), {}, issuer).remove(change->user, steps));
+        }
+    }
+    // A broker that cannot enforce it is a finding, which must not fail the file or Helm.
+    constexpr std::chrono::seconds kProofTakes{3};
+    enforce_revocations(cluster, kProofTakes);
+    return removal.refusals().empty()
+               ? Result<void>()
+               : fail(ErrorKind::refused, "it is deleted, but " + join(removal.refusals(), "; "));
+}
+
+// A restore can bring back the files of a deleted user, whose password must not return with it.
+bool may_have_revoked_password(const ClusterFolder& folder, const std::string& user,
+                               const UserState& found) {
+    return found.needs_password && !found.is_in_kafka && read_revocations(folder).contains(user) &&
+           !read_file(users_folder(folder) / user / kUserPendingPassword);
+}
+
 }  // namespace
 
 Result<UserState> read_declared_user(const AdminCluster& cluster,
@@ -85,6 +138,12 @@ Result<UserState> read_declared_user(const AdminCluster& cluster,
     const auto required = required_credentials(document, user.authentication);
     TRY(const auto given, read_given_password(user));
     found.needs_certificate = required.certificate && needs_new_certificate(cluster.folder, files);
+    // A restore has brought these files back, so the user may have been deleted since.
+    if (required.certificate &&
+        has_revoked_certificate(cluster.folder, read_revocations(cluster.folder), user.name)) {
+        found.needs_certificate = true;
+        found.exists = found.is_in_kafka;
+    }
     if (!required.mechanisms.empty()) {
         const bool is_stored = files.contains(kUserPassword);
         found.needs_password = !is_stored || files.contains(kUserPendingPassword) ||
@@ -113,7 +172,11 @@ Result<void> validate_declared_user(const AdminCluster& cluster, const document:
 Result<void> change_declared_user(const AdminCluster& cluster, const document::Document& document,
                                   const guard::Approved<guard::UserChange>& change,
                                   const document::DeclaredUser& user, const UserState& found) {
-    if (user.authentication == document::kExternalUser) {
+    const bool is_external = user.authentication == document::kExternalUser;
+    if (change->kind == guard::UserChange::Kind::remove) {
+        return remove_declared_user(cluster, document, change, is_external);
+    }
+    if (is_external) {
         return {};
     }
     auto required = required_credentials(document, user.authentication);
@@ -124,14 +187,15 @@ Result<void> change_declared_user(const AdminCluster& cluster, const document::D
     TRY(const auto lock, lock_state(cluster.folder));
     ClusterIssuer issuer(cluster, change);
     UserAccounts accounts(users_folder(cluster.folder), std::move(required), issuer);
-    if (change->kind != guard::UserChange::Kind::remove) {
-        TRY(const auto given, read_given_password(user));
-        return accounts.complete(user.name, given);
+    TRY(auto given, read_given_password(user));
+    if (given.empty() && may_have_revoked_password(cluster.folder, user.name, found)) {
+        given = random_hex(kGeneratedPasswordBytes);
     }
-    const auto removed = accounts.remove(user.name);
-    return removed || removed.error().kind == ErrorKind::not_found
-               ? Result<void>()
-               : std::unexpected(removed.error());
+    if (found.needs_certificate) {
+        TRY_VOID(remember_replaced_certificate(users_folder(cluster.folder) / user.name,
+                                               SystemClock().wall()));
+    }
+    return accounts.complete(user.name, given);
 }
 
 std::vector<std::string> replaced_fingerprints(const ClusterFolder& folder,

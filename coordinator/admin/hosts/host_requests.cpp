@@ -44,7 +44,9 @@ Result<std::string> certify_host(const ClusterFolder& folder, JoinedHost& host,
                                  const JsonView& body) {
     TRY(const auto authorities, read_authorities(folder));
     host.issuer = authority_digest(authorities.signing);
-    return sign_request(folder, {.name = host.subject, .role = tls::Role::none}, body);
+    TRY(host.certificate,
+        sign_request(folder, {.name = host.subject, .role = tls::Role::none}, body));
+    return host.certificate;
 }
 
 Result<JoinedHost> read_joining_host(const AdminRequest& request) {

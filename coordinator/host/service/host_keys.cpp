@@ -1,7 +1,10 @@
 #include "coordinator/host/service/host_keys.hpp"
 
+#include <algorithm>
+
 #include "common/cluster/replication_password.hpp"
 #include "common/tls/authority.hpp"
+#include "common/tls/lifetimes.hpp"
 #include "common/tls/signing_request.hpp"
 #include "coordinator/host/service/host_setup.hpp"
 #include "coordinator/pki/certificate_look.hpp"
@@ -48,9 +51,7 @@ bool needs_certificate(const std::string& pem, const std::string& signing_ca,
     if (!look || !look->has_its_key || !look->is_of_authority || !has_names(pem, names)) {
         return true;
     }
-    // No certificate outlasts the CA, so a renewal near the CA's expiry would gain nothing.
-    return is_renewal_due(*look, now) &&
-           tls::not_after(signing_ca).value_or(look->ends) - look->ends > std::chrono::days(1);
+    return is_worth_renewing(*look, tls::not_after(signing_ca).value_or(look->ends), now);
 }
 
 Result<void> keep_host_key(const ClusterFolder& folder, const HostTrust& trust,
@@ -65,6 +66,31 @@ Result<void> keep_host_key(const ClusterFolder& folder, const HostTrust& trust,
     }
     TRY(const auto pair, obtain_pair("", ask));
     return write_file_durably(files.credentials(), pair, kPrivateFile);
+}
+
+Result<bool> revive_host_key(const ClusterFolder& folder, const FetchRenewed& fetch, WallTime now) {
+    const HostServiceFiles files(folder.root);
+    const auto pem = read_file(files.credentials()).value_or("");
+    const auto expires = tls::not_after(pem);
+    if (!expires || *expires > now) {
+        return false;
+    }
+    TRY(const auto certificate, fetch());
+    const auto key = pem.substr(pem.rfind("-----BEGIN"));
+    if (const auto look = look_at_certificate(certificate, key, ""); !look || !look->has_its_key) {
+        return fail(ErrorKind::refused, "the coordinator knows this host by another key");
+    }
+    TRY_VOID(write_file_durably(files.credentials(), certificate + key, kPrivateFile));
+    return true;
+}
+
+std::chrono::seconds certificate_review_period(const ClusterFolder& folder) {
+    constexpr int kReviewsPerLife = 20;
+    const auto own =
+        tls::validity(read_file(HostServiceFiles(folder.root).credentials()).value_or(""));
+    return std::clamp<std::chrono::seconds>(
+        (own ? tls::lifetime_of(*own) : tls::kUsualLifetime) / kReviewsPerLife,
+        std::chrono::seconds{1}, std::chrono::hours{1});
 }
 
 Result<void> finish_renewal(const ClusterFolder& folder, const std::string& node) {

@@ -3,6 +3,7 @@
 
 #include <json/value.h>
 
+#include <chrono>
 #include <functional>
 #include <optional>
 #include <string>
@@ -30,7 +31,18 @@ bool needs_certificate(const std::string& pem, const std::string& signing_ca,
 Result<void> keep_host_key(const ClusterFolder& folder, const HostTrust& trust,
                            const AskAsHost& ask);
 
-// The same for a node. A running agent reloads the files by itself. True if the key is new.
+// Returns a short-lived certificate for the key that this host had last.
+using FetchRenewed = std::function<Result<std::string>()>;
+
+// Replaces the host's own certificate if it has expired, and returns whether it did. With the new
+// one, keep_host_key() can ask for a new key.
+Result<bool> revive_host_key(const ClusterFolder& folder, const FetchRenewed& fetch, WallTime now);
+
+// How often the certificates must be looked at.
+std::chrono::seconds certificate_review_period(const ClusterFolder& folder);
+
+// As keep_host_key(), for a node. A running agent reloads the files by itself. True if the key is
+// new.
 Result<bool> keep_node_key(const ClusterFolder& folder, const std::string& node,
                            const std::vector<std::string>& names, bool renew,
                            const HostTrust& trust, const AskAsHost& ask);

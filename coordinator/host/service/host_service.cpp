@@ -16,7 +16,6 @@ namespace {
 
 constexpr std::chrono::seconds kAfterFailure{5};
 constexpr std::chrono::seconds kSoftwareScan{10};
-constexpr std::chrono::hours kCertificateReview{1};
 constexpr std::int64_t kShortestPullMs = 200;
 constexpr std::int64_t kLongestPullMs = 30'000;
 constexpr std::size_t kReportedProblem = 2000;
@@ -40,6 +39,17 @@ std::string for_report(std::string text) {
     return text;
 }
 
+// The request has no client certificate, because the handshake would fail with an expired one.
+Result<std::string> fetch_renewed(const ClusterFolder& folder, const std::string& host) {
+    const HostServiceFiles files(folder.root);
+    TRY(const auto url, read_file(files.url()));
+    TRY(const auto endpoint, parse_coordinator_url(std::string(trim(url))));
+    TRY(auto context, tls::client_context({.ca = files.trusted(), .certificate = {}, .key = {}}));
+    TRY(const auto answer,
+        ask_over_tls(endpoint, std::move(context), "/v1/certificates/renewed/" + host, {}));
+    return JsonView(answer).string("certificate");
+}
+
 }  // namespace
 
 AskAsHost ask_as_host(const ClusterFolder& folder) {
@@ -55,8 +65,8 @@ AskAsHost ask_as_host(const ClusterFolder& folder) {
         auto answer = ask_over_tls(endpoint, std::move(context), path, body);
         if (!answer && answer.error().code == "TLS_FAILED") {
             answer.error().message += fmt::format(
-                "; if this lasts, the host was away during a CA rotation or its certificate has "
-                "expired: run `ballast join-token create --replace {}` on a workstation, and the "
+                "; if this lasts, the host was away during a CA rotation: run `ballast join-token "
+                "create --replace {}` on a workstation, and the "
                 "command that it prints on this host",
                 record.machine);
         }
@@ -152,6 +162,21 @@ Result<std::chrono::milliseconds> HostService::pull() {
     }
     TRY(record_, read_machine_record(folder_.root));
     TRY_VOID(follow_coordinator());
+    const auto revived = revive_host_key(
+        folder_, [this] { return fetch_renewed(folder_, record_.machine); }, SystemClock().wall());
+    if (!revived) {
+        return fail(
+            revived.error().kind,
+            fmt::format(
+                "this host's certificate has expired, and it cannot get a new one ({}); if this "
+                "lasts while the coordinator runs, run `ballast join-token create --replace {}` on "
+                "a workstation, and the command that it prints on this host",
+                revived.error().message, record_.machine));
+    }
+    if (*revived) {
+        log_("this host's certificate had expired, and was replaced");
+        next_review_ = now;
+    }
     std::set<std::string> known(record_.nodes.begin(), record_.nodes.end());
     for (const auto& entry : assignment_.requests) {
         known.insert(entry.first);
@@ -187,10 +212,7 @@ Result<std::chrono::milliseconds> HostService::pull() {
         TRY(version_, view.string("version"));
         has_work_ = true;
     }
-    if (now >= next_review_) {
-        has_work_ = true;
-        next_review_ = now + kCertificateReview;
-    }
+    has_work_ |= now >= next_review_;
     TRY(const auto interval, view.integer("interval_ms"));
     return std::chrono::milliseconds(std::clamp(interval, kShortestPullMs, kLongestPullMs));
 }
@@ -342,6 +364,7 @@ std::chrono::milliseconds HostService::step() {
     if (std::exchange(has_work_, false)) {
         const auto worked = work();
         has_work_ |= !worked;
+        next_review_ = SystemClock().steady() + certificate_review_period(folder_);
         report_.problem = worked ? "" : for_report(worked.error().message);
     }
     log_problem(report_.problem);

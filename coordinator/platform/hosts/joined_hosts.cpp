@@ -127,6 +127,7 @@ Result<JoinedHost> parse_joined_host(const std::string& name, const std::string&
     TRY(host.subject, view.string("subject"));
     TRY(host.issuer, view.string("issuer"));
     TRY(host.requests, requests_in(view, "requests"));
+    TRY(host.certificate, view.string_or("certificate", ""));
     return host;
 }
 
@@ -136,6 +137,9 @@ std::string to_json(const JoinedHost& host) {
     root["rack"] = host.rack;
     root["subject"] = host.subject;
     root["issuer"] = host.issuer;
+    if (!host.certificate.empty()) {
+        root["certificate"] = host.certificate;
+    }
     root["requests"] = to_json_value(host.requests);
     return to_json(root, true) + "\n";
 }

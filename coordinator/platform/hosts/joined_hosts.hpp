@@ -74,6 +74,7 @@ struct JoinedHost {
     std::string subject = {};  // the CN of its certificate; each join makes a new one
     std::string issuer = {};   // the digest of the CA certificate that signed it
     RequestsByNode requests = {};
+    std::string certificate = {};  // The newest one that it was given. Release 0.4.0 kept none.
 
     // Only add_report() fills these, and save_host() does not store them.
     HostReport report = {};

@@ -15,26 +15,24 @@
 
 #include "common/base/clock.hpp"
 #include "common/base/files.hpp"
-#include "common/document/listeners.hpp"
-#include "common/document/members.hpp"
-#include "common/document/pools.hpp"
 #include "common/document/secrets.hpp"
 #include "common/net/blocking.hpp"
 #include "common/net/pause.hpp"
 #include "common/net/run_here.hpp"
 #include "coordinator/plan/controller_switch.hpp"
-#include "coordinator/plan/document_steps.hpp"
 #include "coordinator/platform/kubernetes/broker_racks.hpp"
 #include "coordinator/platform/kubernetes/chart_declarations.hpp"
 #include "coordinator/platform/kubernetes/chart_reader.hpp"
 #include "coordinator/platform/kubernetes/chart_replicas.hpp"
 #include "coordinator/platform/kubernetes/chart_wish.hpp"
 #include "coordinator/platform/kubernetes/cluster_secrets.hpp"
+#include "coordinator/platform/kubernetes/config_map_events.hpp"
 #include "coordinator/platform/kubernetes/config_map_inventories.hpp"
 #include "coordinator/platform/kubernetes/config_map_journal.hpp"
 #include "coordinator/platform/kubernetes/config_map_migration.hpp"
 #include "coordinator/platform/kubernetes/former_super_users.hpp"
 #include "coordinator/platform/kubernetes/kept_objects.hpp"
+#include "coordinator/platform/kubernetes/kept_volumes.hpp"
 #include "coordinator/platform/kubernetes/own_pod.hpp"
 #include "coordinator/platform/kubernetes/pod_folder.hpp"
 #include "coordinator/platform/kubernetes/pod_keeper.hpp"
@@ -106,7 +104,9 @@ class KubernetesPlatform final : public Platform {
         while (!is_replaced_) {
             files_.document = present_document();
             std::vector<Notice> notices;
-            auto next = co_await keeper_->look(files_, coordinator);
+            const bool may_be_born =
+                keeper_->born() != nullptr || co_await follow_volumes(coordinator);
+            auto next = co_await keeper_->look(files_, coordinator, may_be_born);
             if (next && keeper_->has_other_nodes(files_)) {
                 const auto loaded = co_await load_nodes(coordinator);
                 next = loaded ? next : std::unexpected(loaded.error());
@@ -133,6 +133,10 @@ class KubernetesPlatform final : public Platform {
             std::ranges::move(racks_->notices(coordinator.view()), std::back_inserter(notices));
             std::ranges::copy(keeper_->notices(), std::back_inserter(notices));
             std::ranges::copy(pods_->notices(), std::back_inserter(notices));
+            if (!is_replaced_) {
+                std::ranges::copy(co_await events_->look(coordinator.disk),
+                                  std::back_inserter(notices));
+            }
             tell_new(notices, coordinator);
             if (next) {
                 co_await release_->report({.view = coordinator.view(),
@@ -156,7 +160,9 @@ class KubernetesPlatform final : public Platform {
     }
 
     Result<void> shut_down() override {
-        return is_replaced_ ? Result<void>() : run_here(pods_->close_budgets());
+        const auto closed = is_replaced_ ? Result<void>() : run_here(pods_->close_budgets());
+        const auto kept = is_replaced_ ? Result<void>() : events_->synchronize();
+        return closed ? kept : closed;
     }
 
     bool is_in_maintenance_window() const override {
@@ -239,6 +245,7 @@ class KubernetesPlatform final : public Platform {
     std::optional<ChartDeclarations> declarations_;
     std::optional<PodWatch> pods_;
     std::optional<ReleaseKeeper> release_;
+    std::optional<ConfigMapEvents> events_;
     ChartWish wish_;
     ChartReplicas replicas_;
     // Of the document by which the cluster runs: an operation ends on the disk's thread.
@@ -262,6 +269,7 @@ class KubernetesPlatform final : public Platform {
         chart_.emplace(*api_, in_.cluster, folder());
         declarations_.emplace(*api_, in_.cluster, folder());
         pods_.emplace(*api_, folder());
+        events_.emplace(*api_, in_.cluster, folder().coordinator().log());
         TRY_VOID(make_folders(folder().root, kPrivateFolder));
         release_.emplace(*api_, ReleaseIdentity{in_.cluster, in_.checksum}, folder());
         nodes_ = make_pod_nodes(*api_, in_.cluster, [this](const document::Document& stored) {
@@ -270,7 +278,9 @@ class KubernetesPlatform final : public Platform {
         TRY_VOID(run_here(keeper_->begin()));
         const auto* const born = keeper_->born();
         const bool has_document = born != nullptr && !born->document.name.empty();
-        auto wanted = read_cluster_files(in_.files, in_.cluster, has_document ? born : nullptr);
+        auto wanted = read_cluster_files(
+            in_.files, in_.cluster, has_document ? born : nullptr,
+            born == nullptr ? document::Reach::network : document::Reach::unknown);
         if (!wanted && !has_document) {
             release_->report_unusable_chart(wanted.error());
             return std::unexpected(std::move(wanted).error());
@@ -283,13 +293,27 @@ class KubernetesPlatform final : public Platform {
         planned_listeners_ = wanted ? wanted->document.kafka.listeners : planned_listeners_;
         TRY_VOID(keep_files(files_));
         TRY_VOID(migrate_config_maps(*api_, in_.cluster));  // It needs the Secrets.
+        (void)events_->synchronize();  // look() repeats it, and reports a failure.
         return write_chart_declarations(folder(), wanted);
     }
 
-    // Also renews certificates that end soon: pods take them at their next start.
+    // Also issues the certificates that are missing or lack a name.
     Result<void> keep_files(const ClusterFiles& files) {
         TRY_VOID(write_pod_folder(folder(), files, api_->name_space()));
         return secrets_.synchronize(*api_, files.nodes, planned_listeners_);
+    }
+
+    // Returns whether the first mark may be written.
+    net::awaitable<bool> follow_volumes(const Coordinator& coordinator) {
+        const auto first = co_await find_first_document(files_, in_.files, coordinator);
+        if (!first || to_yaml(*first) == to_yaml(files_.document)) {
+            co_return first.has_value();
+        }
+        files_.document = *first;
+        declarations_.emplace(*api_, in_.cluster, folder());
+        co_return (co_await run_blocking(coordinator.disk, [&] {
+            return use_document(*first);
+        })).has_value();
     }
 
     // Takes the nodes from the mark. The next look starts the pods of the new ones.
@@ -319,19 +343,8 @@ class KubernetesPlatform final : public Platform {
         return document_;
     }
 
-    // Where machines say the racks, the document's count for no pod. Where brokers meet is not for
-    // the chart to say, and their number no setting.
     document::Document as_wished(document::Document wanted) const {
-        const auto present = present_document();
-        if (!in_.rack_label.empty()) {
-            wanted.kafka.racks = present.kafka.racks;
-        }
-        wanted = with_addresses_of_other_brokers(present, std::move(wanted));
-        wanted.kafka.pools = with_heaps_of(wanted.kafka.pools, present.kafka.pools);
-        for (const auto role : scalable_roles(present, wanted)) {
-            wanted = with_replicas(std::move(wanted), role, replicas_of(present, role));
-        }
-        return at_rest(present, std::move(wanted));
+        return wish_for(present_document(), std::move(wanted), !in_.rack_label.empty());
     }
 
     net::awaitable<Result<void>> follow_chart(const Coordinator& coordinator,

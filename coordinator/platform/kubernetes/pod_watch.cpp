@@ -30,13 +30,13 @@ namespace {
 constexpr std::size_t kFewPods = 30;
 constexpr std::chrono::seconds kSlowPeriod{10};
 
-std::map<std::string, WallTime> issue_times(const ClusterFolder& folder,
-                                            const ClusterNodes& cluster) {
-    std::map<std::string, WallTime> times;
+std::map<std::string, tls::Validity> issue_times(const ClusterFolder& folder,
+                                                 const ClusterNodes& cluster) {
+    std::map<std::string, tls::Validity> times;
     for (const auto& node : cluster.nodes) {
         const auto text = read_file(folder.node(node.name).certificate()).value_or("");
         if (const auto look = look_at_certificate(text, "", "")) {
-            times[node.name] = look->begins + tls::kClockSlack;
+            times[node.name] = {.from = look->begins + tls::kClockSlack, .until = look->ends};
         }
     }
     return times;
@@ -57,6 +57,8 @@ net::awaitable<Result<void>> PodWatch::look(Inputs inputs, PodKeeper& keeper,
     auto notices = pending_pod_notices(objects_, clock.wall());
     std::ranges::move(lost_machine_notices(objects_, coordinator.view()),
                       std::back_inserter(notices));
+    co_await machines_.look(objects_.pods, coordinator.view());
+    std::ranges::copy(machines_.notices(), std::back_inserter(notices));
     CO_TRY(const auto oldest, co_await find_oldest_kafka(present, keeper, coordinator));
     cannot_run_ = keeper.born() != nullptr &&
                   !why_version_cannot_run(inputs.chart_version, present, oldest).empty();
@@ -117,7 +119,7 @@ net::awaitable<Result<bool>> PodWatch::replace(std::string cluster, ClusterNode 
             : fail(ErrorKind::refused,
                    "its pod is not replaced while the chart has a refused version of Kafka");
     }
-    not_before = std::max(not_before, certificates_[node.name]);
+    not_before = std::max(not_before, certificates_[node.name].from);
     co_return co_await replace_outdated(api_, cluster, node, std::move(first), not_before);
 }
 
@@ -274,6 +276,11 @@ net::awaitable<std::vector<std::string>> PodWatch::find_outdated(
         const bool is_held = seen != nullptr && is_fresh(coordinator.view(), seen->heard) &&
                              seen->state == node_state::kHeld && !seen->on_hold;
         const bool is_pending = pod->second["status"]["phase"] == "Pending";
+        // Its agent fetches a renewed certificate, but not one for a new key.
+        const auto& certificate = certificates_[node.name];
+        const bool has_old_certificate =
+            joined_before(pod->second, certificate.from) &&
+            (seen == nullptr || seen->certificate_expires < certificate.until);
         const bool has_old_template = is_outdated(set->second, pod->second);
         if (has_old_template && (is_pending || (is_held && !holds_pods()))) {
             if ((co_await replace_outdated(api_, cluster.cluster, node)).value_or(false)) {
@@ -281,8 +288,7 @@ net::awaitable<std::vector<std::string>> PodWatch::find_outdated(
                     fmt::format("{}: its pod {} and is being recreated from the current chart",
                                 node.name, is_pending ? "never started" : "cannot start its JVM"));
             }
-        } else if (!holds_pods() &&
-                   (has_old_template || joined_before(pod->second, certificates_[node.name]))) {
+        } else if (!holds_pods() && (has_old_template || has_old_certificate)) {
             outdated.push_back(node.name);
         }
     }

@@ -8,9 +8,11 @@
 #include <utility>
 #include <vector>
 
+#include "common/tls/authority.hpp"
 #include "coordinator/platform/kubernetes/chart_wish.hpp"
 #include "coordinator/platform/kubernetes/pod_findings.hpp"
 #include "coordinator/platform/kubernetes/pod_keeper.hpp"
+#include "coordinator/platform/kubernetes/shared_machines.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 
 namespace ballast::coordinator {
@@ -46,13 +48,14 @@ class PodWatch {
     KubernetesApi api_;
     ClusterFolder folder_;
     PodObjects objects_;
+    SharedMachines machines_{api_};
     std::set<std::string> budgets_;  // the names of those that this coordinator manages
     std::vector<std::string> missing_budgets_;
-    std::map<std::string, WallTime> certificates_;  // when each node's was issued
-    std::map<SetId, int> abandoned_;                // how many such pods were left at the last look
-    std::function<const OperationBook&()> book_;    // empty until the chart's version was judged
-    bool cannot_run_ = false;                       // that version
-    bool is_unapplied_ = false;                     // it is another one, and its change is refused
+    std::map<std::string, tls::Validity> certificates_;  // from when each node's was issued
+    std::map<SetId, int> abandoned_;              // how many such pods were left at the last look
+    std::function<const OperationBook&()> book_;  // empty until the chart's version was judged
+    bool cannot_run_ = false;                     // that version
+    bool is_unapplied_ = false;                   // it is another one, and its change is refused
     SteadyTime pods_seen_;
     SteadyTime certificates_seen_;
     SteadyTime features_seen_;

@@ -55,9 +55,11 @@ TEST(AccessOf, EachRouteIsRefusedWithoutATokenACertificateOrALogin) {
     Api api;
     for (const auto& operation : make_api_operations(api.parts)) {
         const auto& route = operation.route;
-        // The handlers for hosts check a join token or a host certificate themselves.
-        const bool for_hosts =
-            route.pattern == "/v1/join" || route.pattern.starts_with("/v1/host/");
+        // The handlers for hosts check a join token or a host certificate themselves. A renewed
+        // certificate is public.
+        const bool for_hosts = route.pattern == "/v1/join" ||
+                               route.pattern.starts_with("/v1/host/") ||
+                               operation.id == "getRenewedCertificate";
         const bool open = for_hosts || route.pattern == "/healthz";
         const int served = operation.id == "changeOwnMaintenance" ? 400 : for_hosts ? 502 : 200;
         const auto status = api.call(route.method, route.pattern, {}).status;

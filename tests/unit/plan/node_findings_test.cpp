@@ -183,6 +183,16 @@ TEST(NodeFindings, AConnectionLimitExplainsAnUnansweredProbe) {
     EXPECT_THAT(root_causes(view), ::testing::ElementsAre("CONNECTION_LIMIT_REACHED"));
 }
 
+TEST(NodeFindings, WhatIsAboutToExpireIsAWarningThatBlocksNoRestart) {
+    for (const auto* const code :
+         {"CERTIFICATE_EXPIRING", "METRICS_CERTIFICATE_EXPIRING", "VAULT_TOKEN_EXPIRING"}) {
+        auto view = three_with_isr({2, 0, 1});
+        node(view, "kafka-1").conditions = {{code, "in ten days", ""}};
+        EXPECT_EQ(judge(view).verdict, Verdict::degraded) << code;
+        EXPECT_FALSE(judge(view).restart_blocked()) << code;
+    }
+}
+
 TEST(NodeFindings, WarningsOfANodeAppearAndBlockNoRestart) {
     auto view = three_with_isr({2, 0, 1});
     node(view, "kafka-1").conditions = {{"CLOCK_JUMP", "the clock jumped", ""}};

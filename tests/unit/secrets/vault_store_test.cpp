@@ -198,6 +198,25 @@ TEST_F(VaultStoreTest, TakesATokenFromAFile) {
     clock_.advance(seconds{40});
     EXPECT_EQ(why(), "");
     EXPECT_EQ(asked_.back(), "kv/data/a s.next") << "somebody else renews it";
+    EXPECT_FALSE(store_->token_expires_soon());
+    clock_.advance(seconds{56});
+    EXPECT_EQ(store_->token_expires_soon(), clock_.wall() + seconds{4});
+}
+
+TEST_F(VaultStoreTest, TellsOfATokenOnlyWhenRenewalsNoLongerExtendIt) {
+    ASSERT_TRUE(write_file_durably(folder_.path() / "token", "s.given\n"));
+    settings_.login = "token";
+    settings_.credentials = folder_.path() / "token";
+    answers_["auth/token/lookup-self"] = {
+        {200, R"({"data":{"id":"s.given","ttl":3600,"renewable":true}})"}};
+    EXPECT_EQ(why(), "");
+    for (const int life : {3600, 3600, 200}) {
+        clock_.advance(seconds{3500});
+        EXPECT_FALSE(store_->token_expires_soon());
+        log_in("s.given", life);
+        EXPECT_TRUE(run(store_->keep_login()));
+    }
+    EXPECT_EQ(store_->token_expires_soon(), clock_.wall() + seconds{200});
 }
 
 TEST_F(VaultStoreTest, ShowsThePodsToken) {

@@ -82,6 +82,8 @@ TEST_F(Served, SpeaksTlsAndWantsCertificates) {
     serve();
     EXPECT_EQ(ask(client("anybody")).body, "up 1\n");
     EXPECT_EQ(ask().status, 0) << "in clear";
+    EXPECT_EQ(server_->certificate_expiry().value().until,
+              tls::certificate_expiry(own.certificate).value());
 
     write(
         "tls_server_config:\n  cert_file: server.crt\n  key_file: server.key\n"

@@ -1,0 +1,2 @@
+ballast_test(lifetimes_test SOURCES expiry_findings_test.cpp renewals_test.cpp
+  DEPS ballast_agent_secrets ballast_coordinator_upkeep ballast_host jsoncpp_lib)
