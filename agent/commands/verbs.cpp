@@ -13,6 +13,7 @@
 #include "agent/api/log_query.hpp"
 #include "agent/archive/archive_maker.hpp"
 #include "agent/archive/class_path.hpp"
+#include "agent/config/default_heap.hpp"
 #include "agent/config/jvm_command.hpp"
 #include "agent/config/memory_limit.hpp"
 #include "agent/config/render_node.hpp"
@@ -152,15 +153,17 @@ Result<std::string> shown_command(const document::Document& document, const Node
         jars.insert(jars.end(), plugins.begin(), plugins.end());
     }
     TRY(const auto command,
-        build_jvm_command({.document = &document,
-                           .identity = &identity,
-                           .paths = paths,
-                           .jars = std::move(jars),
-                           .memory_limit = memory_limit(),
-                           .processors = static_cast<int>(std::thread::hardware_concurrency()),
-                           .environment = own_environment(),
-                           .archive = {},
-                           .more_options = {}}));
+        build_jvm_command(
+            {.document = &document,
+             .identity = &identity,
+             .paths = paths,
+             .jars = std::move(jars),
+             .memory_limit = memory_limit(),
+             .default_heap = default_heap(document, identity, paths, read_host_memory()),
+             .processors = static_cast<int>(std::thread::hardware_concurrency()),
+             .environment = own_environment(),
+             .archive = {},
+             .more_options = {}}));
     std::string out;
     for (const auto& word : command.argv) {
         out += document::without_secret(word) + "\n";

@@ -125,7 +125,7 @@ class CommandBuilder {
         add("-Dlog4j.configuration=" + file_url(in_.paths.config / file_name::kLog4j));
         add("-Dkafka.logs.dir=" + in_.paths.log.string());
         add_security();
-        add_scram_correction();
+        add_corrections();
         // A ':' would make two archives of it, and of two the JVM refuses to start.
         if (!in_.archive.empty() && !in_.archive.native().contains(':')) {
             add("-XX:SharedArchiveFile=" + in_.archive.string());
@@ -266,10 +266,10 @@ class CommandBuilder {
         }
     }
 
-    // agent/extensions/KeepScramUsers.java. Users can exist while no listener accepts them. The JVM
-    // creates no CDS archive beside a Java agent, and takes a '=' for the end of its path.
-    void add_scram_correction() {
-        const auto jar = (in_.paths.secrets / kExtensions / kKeepScramUsersJar).string();
+    // agent/extensions/KafkaCorrections.java. Users can exist while no listener accepts them. The
+    // JVM creates no CDS archive beside a Java agent, and takes a '=' for the end of its path.
+    void add_corrections() {
+        const auto jar = (in_.paths.secrets / kExtensions / kKafkaCorrectionsJar).string();
         if (runs_kafka(in_.identity->role) && in_.identity->quorum.is_used() &&
             in_.can_load_agents && in_.more_options.empty() && !jar.contains('=')) {
             add("-javaagent:" + jar);
@@ -321,8 +321,12 @@ class CommandBuilder {
             std::ranges::any_of(jvm().options, sets_heap)) {
             return {};
         }
-        return heap_words(memory() > 0 ? heap_for_memory(in_.identity->role, memory())
-                                       : kRoles[in_.identity->role].default_heap);
+        const auto chosen = settings_.memory ? 0 : in_.default_heap;
+        if (memory() > 0) {
+            const auto share = heap_for_memory(in_.identity->role, memory());
+            return heap_words(chosen > 0 ? std::min(chosen, share) : share);
+        }
+        return heap_words(chosen > 0 ? chosen : kRoles[in_.identity->role].default_heap);
     }
 
     // The last -Xmx is the one that the JVM takes.

@@ -19,6 +19,7 @@ struct JvmInputs {
     NodePaths paths;
     std::vector<std::filesystem::path> jars;         // the class path, in this order
     std::int64_t memory_limit = 0;                   // bytes of the control group; 0: none
+    std::int64_t default_heap = 0;                   // see default_heap.hpp; 0: none
     int processors = 0;                              // that the JVM may use; 0: not known
     std::map<std::string, std::string> environment;  // KAFKA_OPTS and the like are looked up here
     std::filesystem::path archive;                   // class-data archive; empty: none
@@ -36,6 +37,7 @@ struct JvmCommandLine {
 // KAFKA_OPTS (broker); ZK_SERVER_HEAP (MiB), SERVER_JVMFLAGS, JVMFLAGS (ZooKeeper).
 // The heap: the document's, else KAFKA_HEAP_OPTS or ZK_SERVER_HEAP, else what other options set,
 // else heap_for_memory() of the document's memory or the group's limit, else 512Mi or 256Mi.
+// A `default_heap` takes the place of the 512Mi, and of a larger share of the group's limit.
 // The document's options come last, so they win.
 // Where the cluster's JVMs share one machine (all have loopback addresses) and have no processor
 // each, they do without the JIT's second compiler: it would take half a minute of a core after each

@@ -4,6 +4,7 @@
 #include <array>
 #include <span>
 
+#include "agent/config/default_heap.hpp"
 #include "agent/config/jvm_command.hpp"
 #include "agent/config/members_file.hpp"
 #include "agent/config/memory_limit.hpp"
@@ -51,11 +52,14 @@ void look_at_dirs(const MachineInputs& inputs, StartFacts& facts) {
 
 // 0 where the options are bad: the preparation of the start says what is wrong with them.
 std::int64_t heap_of(const MachineInputs& inputs, std::int64_t limit) {
+    const auto heap =
+        default_heap(inputs.document, inputs.identity, inputs.paths, read_host_memory(inputs.root));
     const auto command = build_jvm_command({.document = &inputs.document,
                                             .identity = &inputs.identity,
                                             .paths = inputs.paths,
                                             .jars = {},
                                             .memory_limit = limit,
+                                            .default_heap = heap,
                                             .environment = inputs.environment,
                                             .archive = {},
                                             .more_options = {}});

@@ -8,9 +8,9 @@
 #include "agent/archive/archive_key.hpp"
 #include "agent/archive/class_path.hpp"
 #include "agent/config/client_gate.hpp"
+#include "agent/config/default_heap.hpp"
 #include "agent/config/jvm_command.hpp"
 #include "agent/config/members_file.hpp"
-#include "agent/config/memory_limit.hpp"
 #include "agent/config/zookeeper_config.hpp"
 #include "agent/config/zookeeper_security.hpp"
 #include "agent/extensions/extensions.hpp"
@@ -23,6 +23,7 @@
 #include "agent/node/kept_variables.hpp"
 #include "agent/node/log_dir_record.hpp"
 #include "agent/node/machine_rack.hpp"
+#include "agent/node/scram_correction.hpp"
 #include "agent/secrets/agent_credentials.hpp"
 #include "agent/secrets/listener_secrets.hpp"
 #include "common/base/text.hpp"
@@ -114,7 +115,9 @@ Result<void> check_knows_controllers(const document::Document& document,
 struct PlannedStart {
     document::Document document;
     JvmCommandLine command;
+    Variables variables;
     std::string program;  // its version
+    std::int64_t default_heap = 0;
 };
 
 Result<PlannedStart> plan_start(PreparationInputs inputs) {
@@ -151,12 +154,19 @@ Result<PlannedStart> plan_start(PreparationInputs inputs) {
     if (has_zookeeper_tls(document.security, inputs.identity.role)) {
         TRY_VOID(check_zookeeper_credentials(replication_password(inputs.folders)));
     }
+    const auto memory = read_host_memory();
+    // A JVM that only creates a CDS archive needs no share of the host.
+    const auto heap = inputs.more_options.empty()
+                          ? default_heap(document, inputs.identity,
+                                         paths_of(inputs.folders, inputs.identity), memory)
+                          : 0;
     auto command =
         build_jvm_command({.document = &document,
                            .identity = &inputs.identity,
                            .paths = paths_for_start(inputs),
                            .jars = class_path,
-                           .memory_limit = memory_limit(),
+                           .memory_limit = memory.limit,
+                           .default_heap = heap,
                            .processors = static_cast<int>(std::thread::hardware_concurrency()),
                            .environment = inputs.environment,
                            .archive = fitting_archive(inputs, jars),
@@ -165,9 +175,13 @@ Result<PlannedStart> plan_start(PreparationInputs inputs) {
     if (!command) {
         return fail(ErrorKind::refused, command.error().message, "BAD_OPTIONS");
     }
+    TRY_VOID(check_new_node_is_corrected(inputs, document, command->argv));
+    TRY(auto variables, variables_for_jvm(inputs.environment, inputs.identity, document));
     return PlannedStart{.document = std::move(document),
                         .command = *std::move(command),
-                        .program = program_version(inputs.identity.role, jars)};
+                        .variables = std::move(variables),
+                        .program = program_version(inputs.identity.role, jars),
+                        .default_heap = heap};
 }
 
 }  // namespace
@@ -264,7 +278,7 @@ Result<Prepared> jvm_of_last_start(const PreparationInputs& inputs) {
     TRY_VOID(make_secrets_folder(paths.secrets));
     TRY_VOID(write_extensions(paths.secrets / kExtensions));
     return Prepared{.argv = std::move(planned.command.argv),
-                    .environment = jvm_environment(inputs.environment, data),
+                    .environment = jvm_environment(std::move(planned.variables), data),
                     .working_directory = paths.log.string()};
 }
 
@@ -276,6 +290,7 @@ Result<Prepared> prepare_start(const PreparationInputs& inputs) {
     for (const auto& folder : {paths.config, paths.log, inputs.folders.state()}) {
         TRY_VOID(make_folders(folder, 0700));
     }
+    TRY_VOID(keep_default_heap(paths, planned.default_heap));
     const auto& document = planned.document;
     const auto data = data_folders(document, inputs.identity, paths);
     TRY_VOID(prepare_volume(document, inputs));
@@ -299,7 +314,7 @@ Result<Prepared> prepare_start(const PreparationInputs& inputs) {
         planned.command.argv.insert(planned.command.argv.end(), {"--override", key + "=5000"});
     }
     return Prepared{.argv = std::move(planned.command.argv),
-                    .environment = jvm_environment(inputs.environment, data),
+                    .environment = jvm_environment(std::move(planned.variables), data),
                     .working_directory = paths.log.string(),
                     .heap_bytes = planned.command.heap_bytes,
                     .revision = document::revision(document),

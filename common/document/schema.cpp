@@ -5,6 +5,7 @@
 #include <array>
 
 #include "common/document/declaration_readers.hpp"
+#include "common/document/security_mode.hpp"
 #include "common/document/value_readers.hpp"
 
 namespace ballast::document {
@@ -17,6 +18,15 @@ void read_api_version(Document& /*document*/, const std::string& path, const Nod
     if (node.kind != yaml::Kind::scalar || node.text != "ballast/v1") {
         out.add(node.position, path, fmt::format("'{}' is not a supported API version", node.text),
                 "use apiVersion: ballast/v1");
+    }
+}
+
+void read_security_mode(Document& document, const std::string& path, const Node& node,
+                        Reporter& out) {
+    document.mode = parse_security_mode(node.text);
+    if (document.mode == SecurityMode::unset) {
+        out.add(node.position, path, fmt::format("'{}' is not a security mode", node.text),
+                "use strict or open");
     }
 }
 
@@ -60,7 +70,16 @@ constexpr std::array kSchema{
     SchemaKey{"name", "string", "`demo`",
               "1 to 40 characters from `a-z`, `0-9` and `-`, with a letter or digit at both ends.",
               "The name of the cluster.", kNever, into<read_string, BALLAST_MEMBER(name)>},
-    SchemaKey{"kafka.version", "string", "`3.9.2`",
+    SchemaKey{"security", "string",
+              "`strict` for a new cluster on hosts or in Kubernetes, and for one that is strict",
+              "`strict`, `open`",
+              "With `strict`, all listeners require TLS and a login, the authorizer denies by "
+              "default, and the nodes use TLS between each other. With `open`, only the keys below "
+              "turn these on. See [Security](../security.md).",
+              "That of the settings that change with it.", read_security_mode},
+    SchemaKey{"kafka.version", "string",
+              "The cluster's current version. A new cluster gets `4.4.0`, or `3.9.2` if the file "
+              "configures ZooKeeper.",
               "A full version of Kafka 3.7 to 3.9 or 4.x, like `4.4.0`.",
               "The Kafka version to run. It must be installed on each host. Kafka 3.7 and 3.8 run "
               "only with ZooKeeper, and Kafka 4 only in KRaft mode.",
@@ -79,10 +98,11 @@ constexpr std::array kSchema{
               "The racks for rack awareness. They are assigned to the brokers round-robin, as "
               "`broker.rack`.",
               kBrokers, into<read_strings, BALLAST_MEMBER(kafka.racks)>},
-    SchemaKey{"kafka.jvm.heap", "size", "From `memory`, or else `512Mi`", kHeapSizes,
+    SchemaKey{"kafka.jvm.heap", "size", "From `memory`, or else from the host", kHeapSizes,
               "The heap size (`-Xms` and `-Xmx`) of each broker. With a memory limit, the default "
               "is half of the limit, kept between `256Mi` and `6Gi` and at most three quarters of "
-              "the limit.",
+              "the limit. Without one, a broker [chooses its "
+              "heap](../production.md#heap-and-page-cache) at its first start.",
               kBrokers, into<read_heap_size, BALLAST_MEMBER(kafka.jvm.heap)>},
     SchemaKey{"kafka.jvm.options", "list", "`[]`", kJvmOptions,
               "Additional JVM options for each broker. They override Ballast's defaults.", kBrokers,
@@ -266,17 +286,17 @@ constexpr std::array kSchema{
               "The keytab of each broker, raw or Base64-encoded. It is required if a listener has "
               "`authentication: kerberos`. `{node}` stands for the node's name.",
               kBrokers, into<read_string, BALLAST_MEMBER(security.keytab)>},
-    SchemaKey{"oauth.issuer", "URL", "Any issuer", "The `iss` claim of the tokens.",
+    SchemaKey{"oauth.issuer", "URL", "None", "The `iss` claim of the tokens.",
               "The issuer of the tokens that listeners with `authentication: oauthbearer` accept. "
-              "These listeners require it from Kafka 4.4 on.",
+              "These listeners require it.",
               kBrokers, into<read_string, BALLAST_MEMBER(security.oauth_issuer)>},
     SchemaKey{"oauth.keys", "URL", "None", "An `https://`, `http://` or `file:///` URL.",
               "The issuer's public keys (JWKS). It is required if a listener has `authentication: "
               "oauthbearer`.",
               kBrokers, into<read_string, BALLAST_MEMBER(security.oauth_keys)>},
-    SchemaKey{"oauth.audience", "string", "Any audience", "The `aud` claim of the tokens.",
+    SchemaKey{"oauth.audience", "string", "None", "The `aud` claim of the tokens.",
               "The audience that tokens must have. Listeners with `authentication: oauthbearer` "
-              "require it from Kafka 4.4 on.",
+              "require it.",
               kBrokers, into<read_string, BALLAST_MEMBER(security.oauth_audience)>},
     SchemaKey{"healing.deadBrokerAfter", "duration", "Off", "At least `30s`, such as `30m`.",
               "How long one broker must be dead before its partitions are "
@@ -289,6 +309,15 @@ constexpr std::array kSchema{
     SchemaKey{"healing.slowBroker.killAfter", "duration", "Never", "At least `10s`, such as `5m`.",
               "How long such a broker may take to stop before it is killed.", kNoRestart,
               into<read_string, BALLAST_MEMBER(kill_slow_broker_after)>},
+    SchemaKey{"created.defaults", "string", "None", "A release, like `0.5`.",
+              "The release whose defaults the cluster got when it was created.", kManaged,
+              into<read_string, BALLAST_MEMBER(created.defaults)>},
+    SchemaKey{"created.clientsTls", "boolean", "`false`", kBooleans,
+              "Whether the listener `clients` has TLS while `kafka.listeners` does not list it.",
+              kManaged, into<read_boolean, BALLAST_MEMBER(created.clients_tls)>},
+    SchemaKey{"created.clientsAuthentication", "list", "`[]`", "Authentication types.",
+              "The same for its authentication.", kManaged,
+              into<read_strings, BALLAST_MEMBER(created.clients_authentication)>},
     SchemaKey{"topics", "list", "`[]`", "[Declared topics](../declarations.md#topics).",
               "The topics that the coordinator creates and keeps as declared.", kNoRestart,
               read_declared_topics},

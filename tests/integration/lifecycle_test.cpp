@@ -74,8 +74,10 @@ TEST_F(Lifecycle, B_StatusIsTheContract) {
         EXPECT_EQ(node["code"], "");
         EXPECT_GT(node["pid"].asInt(), 0);
         EXPECT_GT(node["rss_bytes"].asInt64(), 10'000'000);
-        EXPECT_EQ(node["heap_bytes"].asInt64(),
-                  (node["role"] == "kafka" ? 512LL : 256LL) * 1024 * 1024);
+        const auto chosen =
+            cluster_->folder() / "nodes" / node["name"].asString() / "config/default-heap";
+        EXPECT_EQ(node["heap_bytes"].asString() + "\n",
+                  node["role"] == "kafka" ? read_file(chosen).value() : "268435456\n");
     }
     for (const std::string form : {"table", "wide", "yaml"}) {
         const auto outcome = cluster_->ballast("status", {"-o", form});

@@ -70,7 +70,8 @@ write_hosts() { # MACHINE...
 }
 
 prepare() { # MACHINE...
-  printf 'apiVersion: ballast/v1\nname: machines\nkafka: {version: %s, replicas: %s}\n' "$version" "$#" >"$work/cluster.yaml"
+  # Each broker would take a quarter of the memory, which these hosts share.
+  printf 'apiVersion: ballast/v1\nname: machines\nsecurity: open\nkafka: {version: %s, replicas: %s, jvm: {heap: 512Mi}}\n' "$version" "$#" >"$work/cluster.yaml"
   write_hosts "$@"
   ballast nodes prepare "$work/cluster.yaml" "$work/hosts.yaml" --output "$work/archives"
 }

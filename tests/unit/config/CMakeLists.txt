@@ -1,6 +1,6 @@
 ballast_test(config_test
-  SOURCES agent_credentials_test.cpp jvm_command_test.cpp keytab_test.cpp krb5_conf_test.cpp
-    listener_secrets_test.cpp log4j_properties_test.cpp
+  SOURCES agent_credentials_test.cpp default_heap_test.cpp jvm_command_test.cpp keytab_test.cpp krb5_conf_test.cpp
+    listener_secrets_test.cpp log4j_properties_test.cpp remote_index_test.cpp
     memory_limit_test.cpp properties_java_test.cpp properties_test.cpp
     rendered_file_test.cpp server_properties_test.cpp wrong_secrets_test.cpp zookeeper_config_test.cpp
   DEPS ballast_agent_secrets)

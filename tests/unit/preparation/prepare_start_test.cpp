@@ -49,6 +49,17 @@ TEST_F(PrepareStart, OfABroker) {
     }
 }
 
+TEST_F(PrepareStart, OnlyTheFirstStartOfABrokerChoosesItsHeap) {
+    accept();
+    const auto first = prepared().heap_bytes;
+    EXPECT_EQ(prepared().heap_bytes, first);
+    const auto file = inputs_.folders.config() / "default-heap";
+    EXPECT_EQ(read_file(file), std::to_string(first) + "\n");
+    std::filesystem::remove(file);  // An earlier release wrote no such file.
+    prepared();
+    EXPECT_FALSE(std::filesystem::exists(file));
+}
+
 TEST_F(PrepareStart, AChangeOfJvmHomeOverridesTheInstalledJava) {
     const auto other = disk_.path() / "jdk";
     const std::string first = "kafka: {jvm: {home: /overridden/by/the/installer}}\n";
