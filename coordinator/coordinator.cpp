@@ -24,14 +24,7 @@
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/reconcile/maintenance_stages.hpp"
 #include "coordinator/reconcile/reconciler.hpp"
-#include "coordinator/upkeep/backup_keeper.hpp"
-#include "coordinator/upkeep/certificate_keeper.hpp"
-#include "coordinator/upkeep/declarations_keeper.hpp"
-#include "coordinator/upkeep/healing_keeper.hpp"
-#include "coordinator/upkeep/registration_keeper.hpp"
-#include "coordinator/upkeep/slow_broker_keeper.hpp"
-#include "coordinator/upkeep/state_keeper.hpp"
-#include "coordinator/usage/client_load_keeper.hpp"
+#include "coordinator/upkeep/disk_keeper.hpp"
 #include "coordinator/usage/mirror_keeper.hpp"
 #include "coordinator/usage/usage_keeper.hpp"
 
@@ -70,12 +63,6 @@ const Operation* first_unfinished(const OperationBook& book) {
     const auto& all = book.all();
     const auto found = std::ranges::find_if(all, is_in_foreground);
     return found == all.end() ? nullptr : &*found;
-}
-
-void rethrow_failure(const std::exception_ptr& thrown) {
-    if (thrown) {
-        std::rethrow_exception(thrown);
-    }
 }
 
 // Those that main() read.
@@ -316,6 +303,11 @@ int Coordinator::run() {
         start_upkeep();
     }
     attend_to_platform();
+    if (in_.deployment != Deployment::kubernetes) {  // There, the journal is in a ConfigMap.
+        net::co_spawn(loop_,
+                      watch_own_disk(upkeep_parts(NoticesOf::own_disk), in_.tokens.parent_path()),
+                      rethrow_failure);
+    }
     net::co_spawn(loop_, keep_lag(loop_, api_, api_.usage, upkeep_parts(NoticesOf::lag)),
                   rethrow_failure);
     net::co_spawn(
@@ -342,62 +334,6 @@ int Coordinator::run() {
         log(done.error().message);
     }
     return exit_code_;
-}
-
-void Coordinator::start_upkeep() {
-    const ClusterFolder folder{in_.tokens.parent_path().parent_path()};
-    if (in_.deployment != Deployment::kubernetes) {
-        keeper_.own().placement = in_.placement.number;
-        keeper_.own().doubt = state_not_compared();
-        net::co_spawn(loop_,
-                      keep_state({.upkeep = upkeep_parts(NoticesOf::platform),
-                                  .operations = operations_,
-                                  .folder = folder,
-                                  .address = in_.identity.address,
-                                  .restart = [this](const std::string& why) { end(0, why); }}),
-                      rethrow_failure);
-        net::co_spawn(loop_,
-                      keep_backups({.upkeep = upkeep_parts(NoticesOf::backups),
-                                    .workers = workers_,
-                                    .folder = folder,
-                                    .book = std::as_const(operations_).book(),
-                                    .journal = [this] { return export_journal(api_); }}),
-                      rethrow_failure);
-    }
-    net::co_spawn(loop_,
-                  keep_own_certificate(upkeep_parts(NoticesOf::certificates), api_.administer),
-                  rethrow_failure);
-    net::co_spawn(loop_,
-                  keep_declarations({.upkeep = upkeep_parts(NoticesOf::declarations),
-                                     .folder = folder,
-                                     .book = std::as_const(operations_).book(),
-                                     .administer = api_.administer,
-                                     .begin =
-                                         [this](OperationRequest wanted) {
-                                             return begin_unasked(std::move(wanted));
-                                         }}),
-                  rethrow_failure);
-    net::co_spawn(loop_,
-                  keep_healing({.upkeep = upkeep_parts(NoticesOf::healing),
-                                .book = std::as_const(operations_).book(),
-                                .begin =
-                                    [this](OperationRequest wanted) {
-                                        return begin_unasked(std::move(wanted));
-                                    }}),
-                  rethrow_failure);
-    net::co_spawn(
-        loop_,
-        keep_client_load(api_, api_.usage, [this](const std::string& event) { tell(event); }),
-        rethrow_failure);
-    net::co_spawn(loop_,
-                  keep_slow_brokers_out({.upkeep = upkeep_parts(NoticesOf::slow_brokers),
-                                         .book = std::as_const(operations_).book(),
-                                         .departures = departures_,
-                                         .administer = api_.administer}),
-                  rethrow_failure);
-    net::co_spawn(loop_, settings_.run(), rethrow_failure);
-    net::co_spawn(loop_, keep_registrations(upkeep_parts(NoticesOf::registrations)),
-                  rethrow_failure);
 }
 
 void Coordinator::attend_to_platform() {
@@ -439,7 +375,8 @@ void Coordinator::attend_to_platform() {
              .scale_pools =
                  [this](const document::Kafka& wanted, OperationRequest request) {
                      return scale_pools_for_chart(wanted, std::move(request));
-                 }}),
+                 },
+             .node_documents = [this] { return read_node_documents(); }}),
         rethrow_failure);
 }
 

@@ -6,6 +6,7 @@
 #include <boost/asio/signal_set.hpp>
 #include <boost/asio/thread_pool.hpp>
 #include <cstdint>
+#include <exception>
 #include <filesystem>
 #include <map>
 #include <memory>
@@ -57,9 +58,14 @@ class Coordinator {
         declarations,
         certificates,
         backups,
+        own_disk,
         healing,
+        lost_users,
+        leaks,
         slow_brokers,
+        open_access,
         drains,
+        revocations,
         lag,
         transactions,
         mirrors
@@ -91,6 +97,7 @@ class Coordinator {
     RunnerParts runner_parts();
     GateParts gate_parts();
     void start_upkeep();
+    static void rethrow_failure(const std::exception_ptr& thrown);
     UpkeepParts upkeep_parts(NoticesOf task);
     void set_notices(NoticesOf task, std::vector<Notice> notices);
     boost::asio::awaitable<void> catch_up();
@@ -120,6 +127,7 @@ class Coordinator {
                                                             std::string body = {});
     boost::asio::awaitable<void> cancel_for_chart(std::string operation);
     boost::asio::awaitable<void> offer_to_all(std::string document);
+    boost::asio::awaitable<std::vector<document::Document>> read_node_documents();
     Result<void> listen(const std::string& address, std::uint16_t port, http::Router router,
                         const tls::Context& context);
     Result<void> listen_on_all();

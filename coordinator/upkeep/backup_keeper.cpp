@@ -11,6 +11,8 @@
 #include "coordinator/platform/hosts/host_nodes.hpp"
 #include "coordinator/platform/hosts/joined_hosts.hpp"
 #include "coordinator/state/backup_schedule.hpp"
+#include "coordinator/state/ca_export.hpp"
+#include "coordinator/state/cluster_site.hpp"
 #include "coordinator/state/owned_files.hpp"
 
 namespace ballast::coordinator {
@@ -64,6 +66,8 @@ net::awaitable<Result<void>> back_up_if_due(const BackupParts& parts, BackupKeep
 Result<std::string> BackupKeeper::find_defect(WallTime now) {
     constexpr std::chrono::minutes kVerifyAgain{5};
     TRY(schedule_, read_backup_schedule(folder_));
+    lacks_backup_ =
+        schedule_.directory.empty() && is_host_installation(folder_) && has_unexported_ca(folder_);
     if (schedule_.directory.empty()) {
         newest_.reset();
         return "";
@@ -153,6 +157,22 @@ net::awaitable<void> keep_backups(BackupParts parts) {
                                .next_step = "resolve the other findings; until then, create "
                                             "backups with `ballast backup FILE`",
                                .degrades = true});
+        }
+        if (keeper.lacks_backup()) {
+            notices.push_back(
+                {.code = "BACKUP_MISSING",
+                 .message = "no backup of the current CA key is known; if the coordinator's host "
+                            "is lost without one, no certificate can be issued or renewed",
+                 .next_step =
+                     "schedule backups with `ballast coordinator backups DIR --passphrase-file "
+                     "FILE`, or create one with `ballast backup FILE --passphrase-file FILE`"});
+        }
+        if (keeper.is_unencrypted()) {
+            notices.push_back(
+                {.code = "BACKUP_UNENCRYPTED",
+                 .message = "the scheduled backups have the CA key and all passwords in plaintext",
+                 .next_step = "set the schedule again with `ballast coordinator backups DIR "
+                              "--passphrase-file FILE`, and then delete the older backups"});
         }
         parts.upkeep.set_notices(std::move(notices));
         co_await async_pause(done ? 5s : 30s);

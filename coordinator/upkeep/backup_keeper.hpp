@@ -21,7 +21,11 @@ class BackupKeeper {
     // Says why the newest backup is not usable, once that has lasted for a minute. Otherwise it is
     // empty.
     std::string lasting_defect(WallTime now) const;
+    // Whether the last review found a CA key on one of several hosts, without a schedule or a
+    // backup.
+    bool lacks_backup() const { return lacks_backup_; }
     const std::filesystem::path& directory() const { return schedule_.directory; }
+    bool is_unencrypted() const { return schedule_.is_unencrypted(); }
     std::optional<WallTime> newest() const { return newest_; }
 
   private:
@@ -33,6 +37,7 @@ class BackupKeeper {
     WallTime verified_;
     std::string defect_;
     WallTime defect_since_;
+    bool lacks_backup_ = false;
 
     Result<std::string> find_defect(WallTime now);
 };

@@ -6,87 +6,18 @@
 
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
+#include "common/cluster/replication_password.hpp"
 #include "coordinator/admin/admin_route.hpp"
-#include "coordinator/admin/declared/declared_users.hpp"
-#include "coordinator/admin/declared/folder_store.hpp"
-#include "coordinator/admin/guarded_request.hpp"
 #include "coordinator/admin/users/client_settings.hpp"
 #include "coordinator/admin/users/secret_import.hpp"
+#include "coordinator/admin/users/user_changes.hpp"
 #include "coordinator/admin/users/user_directory.hpp"
+#include "coordinator/platform/hosts/joined_hosts.hpp"
+#include "coordinator/state/ca_export.hpp"
 #include "coordinator/state/owned_files.hpp"
 
 namespace ballast {
 namespace {
-
-using UserChangeKind = guard::UserChange::Kind;
-
-Result<AdminAnswer> change_user(const AdminCluster& cluster, const AdminRequest& request,
-                                const guard::UserChange& change, RequiredCredentials required) {
-    const auto& name = change.user;
-    const auto kind = change.kind;
-    TRY(auto consent, consent_of(request));
-    add_own_consent(consent, effects_of(change));
-    TRY(const auto approved, guard::approve(change, consent));
-    Overrides overrides(
-        open_used_declarations(cluster, StoreUse::changes, kind == UserChangeKind::remove));
-    // Two requests at once could leave one password in Kafka and another in the file.
-    TRY(const auto lock, lock_state(cluster.folder));
-    overrides.note_change(change, replaced_fingerprints(cluster.folder, change));
-    ClusterIssuer issuer(cluster, approved);
-    UserAccounts accounts(users_folder(cluster.folder), std::move(required), issuer);
-    AdminAnswer answer;
-    TRY_VOID(overrides.commit([&]() -> Result<void> {
-        TRY(const auto text, kind == UserChangeKind::issue     ? accounts.create(name)
-                             : kind == UserChangeKind::replace ? accounts.rotate(name)
-                                                               : accounts.remove(name));
-        answer.body["message"] = std::string(trim(text));
-        return {};
-    }));
-    answer.body["user"] = name;
-    add_effects(answer.body, overrides.warnings());
-    if (kind != UserChangeKind::remove) {
-        TRY(const auto files, read_credential_files(users_folder(cluster.folder) / name));
-        answer.body["files"] = credential_files_json(files);
-    }
-    return answer;
-}
-
-Result<AdminAnswer> issue_user(const AdminCluster& cluster, const AdminRequest& request,
-                               UserChangeKind kind, std::string_view event) {
-    const JsonView body(request.body);
-    TRY_VOID(body.only({"name"}));
-    TRY(const auto name, body.string("name"));
-    TRY(const auto document, cluster.document());
-    auto required = required_credentials(document);
-    std::error_code error;
-    if (required.certificate && !std::filesystem::exists(cluster.folder.ca_key(), error)) {
-        return fail(ErrorKind::refused,
-                    "a listener uses mTLS, but the coordinator does not have the CA key that signs "
-                    "client certificates; run `ballast secrets import` on the host that has "
-                    "pki/ca.key, which is where `ballast nodes prepare` first ran",
-                    "CA_KEY_MISSING");
-    }
-    TRY(auto answer, change_user(cluster, request, {name, kind}, std::move(required)));
-    answer.event = fmt::format("{} {}", event, name);
-    return answer;
-}
-
-Result<AdminAnswer> serve_user_create(const AdminCluster& cluster, const AdminRequest& request) {
-    return issue_user(cluster, request, UserChangeKind::issue, "created user");
-}
-
-Result<AdminAnswer> serve_user_rotate(const AdminCluster& cluster, const AdminRequest& request) {
-    return issue_user(cluster, request, UserChangeKind::replace, "rotated the credentials of user");
-}
-
-Result<AdminAnswer> serve_user_delete(const AdminCluster& cluster, const AdminRequest& request) {
-    TRY_VOID(JsonView(request.body).only({}));
-    const auto name = coordinator::text_of(request.http, "name");
-    TRY_VOID(check_user_not_declared(cluster.folder, name));
-    TRY(auto answer, change_user(cluster, request, {name, UserChangeKind::remove}, {}));
-    answer.event = "deleted user " + name;
-    return answer;
-}
 
 Result<AdminAnswer> serve_user_list(const AdminCluster& cluster, const AdminRequest& /*request*/) {
     TRY(auto users, list_users(cluster));
@@ -108,9 +39,22 @@ Result<AdminAnswer> serve_client_settings(const AdminCluster& cluster,
     return AdminAnswer{.body = std::move(settings)};
 }
 
-Result<AdminAnswer> export_secrets(const AdminCluster& cluster, const AdminRequest& /*request*/) {
+// The rest of that file would also open ZooKeeper.
+Result<AdminAnswer> export_broker_password(const AdminCluster& cluster) {
+    TRY(const auto text, find_replication_password(cluster.folder));
+    const StateFiles files{
+        {std::string("pki/") + kReplicationPassword, parse_replication_passwords(text).current}};
+    return AdminAnswer{.body = encode_owned_files(files),
+                       .event = "fetched the inter-broker password for a Kafka client"};
+}
+
+Result<AdminAnswer> export_secrets(const AdminCluster& cluster, const AdminRequest& request) {
+    if (coordinator::flag(request.http, "inter_broker_only")) {
+        return export_broker_password(cluster);
+    }
     TRY(const auto lock, lock_state(cluster.folder));
     TRY(const auto files, read_state_files(cluster.folder));
+    (void)record_ca_export(cluster.folder);  // A full disk must not prevent a backup.
     return AdminAnswer{.body = encode_owned_files(files),
                        .event = "exported the keys and credentials"};
 }
@@ -121,14 +65,17 @@ std::vector<AdminRoute> user_routes() {
     using coordinator::ParameterType;
     constexpr std::size_t kLargestImport = std::size_t{4} << 20U;
 
-    auto rotate =
-        admin_route("POST", "/v1/users/rotate", serve_user_rotate, "rotateUser",
-                    "Issue a new password and certificate for a user", "UserChange", "UserRequest");
+    auto rotate = admin_route("POST", "/v1/users/rotate", serve_user_rotate, "rotateUser",
+                              "Issue a new password and certificate for a user", "UserChange",
+                              "UserRotation");
     rotate.api.refusals.push_back(404);
 
-    auto remove = admin_route("DELETE", "/v1/users", serve_user_delete, "deleteUser",
-                              "Delete a user and its credentials", "UserChange");
-    remove.api.query = {{"name", ParameterType::text, "The user name.", true}};
+    auto remove =
+        admin_route("DELETE", "/v1/users", serve_user_delete, "deleteUser",
+                    "Delete a user, revoke its credentials, and remove its allow ACLs and quotas",
+                    "UserChange");
+    remove.api.query = {{"name", ParameterType::text, "The user name.", true},
+                        {"keep_acls", ParameterType::boolean, "Keep the user's ACLs and quotas."}};
     remove.api.refusals.push_back(404);
 
     auto settings =
@@ -161,6 +108,8 @@ std::vector<AdminRoute> user_routes() {
         "GET", "/v1/secrets", export_secrets, "exportSecrets",
         "Return the CA key, users, tokens and joined hosts, for a backup or a move", "SecretFiles");
     backup.api.route.least = http::Role::operator_;
+    backup.api.query = {{"inter_broker_only", ParameterType::boolean,
+                         "Return only the current inter-broker password."}};
 
     auto create =
         admin_route("POST", "/v1/users", serve_user_create, "createUser",

@@ -5,6 +5,7 @@
 
 #include <future>
 
+#include "coordinator/state/ca_export.hpp"
 #include "coordinator/state/foreign_directory.hpp"
 #include "coordinator/state/owned_files.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
@@ -55,6 +56,41 @@ TEST_F(KeptBackups, FollowChangesAndTheSchedule) {
     keeper_ = BackupKeeper(folder_, "demo");
     EXPECT_FALSE(backs_up_after(23h));
     EXPECT_TRUE(backs_up_after(1h));
+}
+
+TEST_F(KeptBackups, AreMissedOnHostsUntilTheCurrentCaIsExported) {
+    const auto is_missed = [&] { return keeper_.review(now_) && keeper_.lacks_backup(); };
+    store("pki/ca.key", "key");
+    store("pki/ca.crt", "first");
+    std::filesystem::remove(folder_.root / kBackupScheduleFile);
+    EXPECT_FALSE(is_missed()) << "the cluster is on one host";
+    store(file_name::kMachine, "{}");
+    EXPECT_TRUE(is_missed());
+    ASSERT_TRUE(record_ca_export(folder_));
+    EXPECT_FALSE(is_missed());
+    store("pki/ca.crt", "rotated");
+    EXPECT_TRUE(is_missed());
+    schedule(backups_.path());
+    EXPECT_FALSE(is_missed());
+    std::filesystem::remove(folder_.root / kBackupScheduleFile);
+    std::filesystem::remove(folder_.ca_key());
+    EXPECT_FALSE(is_missed()) << "the admin host has the key";
+}
+
+TEST_F(KeptBackups, GoOnUnencryptedButBeginSoOnlyWithTheFlag) {
+    EXPECT_TRUE(keeper_.is_unencrypted());
+    const auto present = read_backup_schedule(folder_).value();
+    const BackupSchedule encrypted{.directory = present.directory, .passphrase = "correct horse"};
+    const BackupSchedule elsewhere{.directory = "/mnt/other"};
+    EXPECT_TRUE(
+        check_schedule_encrypts({.directory = present.directory / "", .keep = 9}, present, false));
+    EXPECT_TRUE(check_schedule_encrypts(encrypted, present, false));
+    EXPECT_TRUE(check_schedule_encrypts({}, encrypted, false));
+    EXPECT_FALSE(check_schedule_encrypts(encrypted, present, true));
+    for (const auto& before : {BackupSchedule{}, encrypted, elsewhere}) {
+        EXPECT_FALSE(check_schedule_encrypts(present, before, false));
+        EXPECT_TRUE(check_schedule_encrypts(present, before, true));
+    }
 }
 
 TEST_F(KeptBackups, AreReplacedIfDamagedDeletedOrNotRecorded) {
