@@ -7,6 +7,7 @@
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
 #include "common/cluster/file_name.hpp"
+#include "common/document/secret_mask.hpp"
 
 namespace ballast::coordinator {
 void EventLog::add(WallTime at, const std::string& message) const {
@@ -14,7 +15,8 @@ void EventLog::add(WallTime at, const std::string& message) const {
     entry["ts"] = to_rfc3339(at, true);
     entry["level"] = "INFO";
     entry["logger"] = "ballast";
-    entry["message"] = message;
+    // In Kubernetes, the file is copied into a ConfigMap.
+    entry["message"] = log_text_without_secrets(message);
     entry["fields"]["kind"] = "cluster";
     if (!make_folders(folder_, kPrivateFolder)) {
         return;

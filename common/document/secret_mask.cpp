@@ -305,4 +305,16 @@ void SecretMask::mask_value(Json::Value& value) const {
     }
 }
 
+// Line by line, since Kafka logs its whole configuration as one message.
+std::string log_text_without_secrets(const std::string& text) {
+    if (text.contains("PRIVATE KEY-----")) {
+        return document::without_secret(text);
+    }
+    std::vector<std::string> lines;
+    for (const auto line : split(text, '\n')) {
+        lines.push_back(document::without_secret(std::string(line)));
+    }
+    return join(lines, "\n");
+}
+
 }  // namespace ballast

@@ -40,4 +40,7 @@ class SecretMask {
     void mask_value(Json::Value& value) const;
 };
 
+// For what the API shows of a log or an event.
+std::string log_text_without_secrets(const std::string& text);
+
 }  // namespace ballast

@@ -3,25 +3,9 @@
 #include <json/value.h>
 
 #include "common/base/json.hpp"
-#include "common/base/text.hpp"
-#include "common/document/secrets.hpp"
+#include "common/document/secret_mask.hpp"
 
 namespace ballast {
-namespace {
-
-// Line by line, since Kafka logs its whole configuration as one message.
-std::string log_text_without_secrets(const std::string& text) {
-    if (text.contains("PRIVATE KEY-----")) {
-        return document::without_secret(text);
-    }
-    std::vector<std::string> lines;
-    for (const auto line : split(text, '\n')) {
-        lines.push_back(document::without_secret(std::string(line)));
-    }
-    return join(lines, "\n");
-}
-
-}  // namespace
 
 Result<LogLine> parse_log_line(std::string_view json) {
     TRY(const Json::Value value, parse_json(json));
