@@ -65,6 +65,7 @@ std::expected<RunVerb, int> parse_arguments(int argc, char** argv) {
         "clean-up",
         "In Kubernetes: delete the StatefulSets and Services that `helm uninstall` left");
     clean_up->add_option("--kubernetes", run.cluster, "Name of the cluster")->required();
+    clean_up->add_option("--release", run.release, "Name of the Helm release")->required();
     try {
         app.parse(argc, argv);
     } catch (const CLI::ParseError& error) {

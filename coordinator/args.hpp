@@ -19,6 +19,7 @@ struct RunVerb {
     std::int64_t throttle = 0;         // as in Coordinator::Inputs
     bool awaits_status = false;        // `await-status` instead of `run`
     bool cleans_up = false;            // `clean-up` instead of `run`
+    std::string release = {};          // the Helm release that `clean-up` is for
 };
 
 // Or the exit code, after help, the version or a usage error was printed.

@@ -47,11 +47,11 @@ int await_status(const std::string& cluster) {
     return status ? 0 : 1;
 }
 
-int clean_up(const std::string& cluster) {
+int clean_up(const RunVerb& verb) {
     const auto deleted = [&]() -> Result<std::vector<std::string>> {
         TRY(auto place, KubernetesApi::place_of_pod());
         TRY(const auto api, KubernetesApi::open(std::move(place)));
-        return run_here(remove_leftovers(api, cluster));
+        return run_here(remove_leftovers(api, verb.cluster, verb.release));
     }();
     if (!deleted) {
         fmt::print("failed: {}\n", deleted.error().message);
@@ -152,7 +152,7 @@ int main(int argc, char** argv) {
         return await_status(verb->cluster);
     }
     if (verb->cleans_up) {
-        return clean_up(verb->cluster);
+        return clean_up(*verb);
     }
     forbid_core_dumps();
     ::umask(077);  // keys and tokens are nobody else's

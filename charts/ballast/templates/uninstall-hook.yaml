@@ -54,7 +54,7 @@ spec:
       {{- include "ballast.affinity" (list $ dict) | nindent 6 }}
       containers:
         - name: clean-up
-          command: [ballast-coordinator, clean-up, --kubernetes, {{ $name }}]
+          command: [ballast-coordinator, clean-up, --kubernetes, {{ $name }}, --release, {{ quote .Release.Name }}]
           {{- include "ballast.container" $part | nindent 10 }}
           resources:
             requests: {cpu: 10m, memory: 32Mi}

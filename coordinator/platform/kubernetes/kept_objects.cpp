@@ -193,7 +193,8 @@ net::awaitable<Result<void>> protect_object(KubernetesApi api, KubernetesResourc
 }
 
 net::awaitable<Result<std::vector<std::string>>> remove_leftovers(KubernetesApi api,
-                                                                  std::string cluster) {
+                                                                  std::string cluster,
+                                                                  std::string release) {
     const auto exists = [](const Json::Value& object) {
         return !object.isNull() && !object["metadata"].isMember("deletionTimestamp");
     };
@@ -208,7 +209,7 @@ net::awaitable<Result<std::vector<std::string>>> remove_leftovers(KubernetesApi 
     for (const auto& resource : {kStatefulSets, kServices}) {
         CO_TRY(const auto objects, co_await api.list_of(resource, cluster));
         for (const auto& object : objects) {
-            if (object["metadata"]["annotations"].isMember("meta.helm.sh/release-name") &&
+            if (object["metadata"]["annotations"]["meta.helm.sh/release-name"] == release &&
                 !object["metadata"]["labels"].isMember("ballast.dev/outlives-release")) {
                 CO_TRY_VOID(co_await api.remove(resource, object));
                 deleted.push_back(fmt::format("{}/{}", resource.name, name_of(object)));

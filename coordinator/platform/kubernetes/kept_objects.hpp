@@ -39,11 +39,12 @@ boost::asio::awaitable<Result<std::vector<std::string>>> keep_needed_objects(
     KubernetesApi api, const ClusterFiles& present, const ClusterFiles* chart);
 
 // For the hook that runs after `helm uninstall`, which deletes only what its last revision has.
-// Deletes the other StatefulSets and Services that Helm has created, and returns them. Their volume
-// claims stay, and so do Services that the values tell Helm to keep. Errors: also refused, while
-// the cluster is installed.
+// Deletes the other StatefulSets and Services that Helm has created for this release, and returns
+// them. Their volume claims stay, and so do Services that the values tell Helm to keep. Errors:
+// also refused, while the cluster is installed.
 boost::asio::awaitable<Result<std::vector<std::string>>> remove_leftovers(KubernetesApi api,
-                                                                          std::string cluster);
+                                                                          std::string cluster,
+                                                                          std::string release);
 
 // Adds the annotations of state_annotations() to an object that was read, unless it has them.
 boost::asio::awaitable<Result<void>> protect_object(KubernetesApi api, KubernetesResource resource,

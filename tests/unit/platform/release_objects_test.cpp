@@ -211,6 +211,8 @@ TEST_F(ReleaseObjects, FluxIsToldNotToPruneWhatAnEarlierReleaseHasMarked) {
 TEST_F(ReleaseObjects, LeftoversAreDeletedOnlyAfterHelmHasUninstalledTheCluster) {
     auto object = ballast::test::chart_object("kafka");
     server_.put("statefulsets/rendered", object);
+    object["metadata"]["annotations"]["meta.helm.sh/release-name"] = "other";
+    server_.put("services/of-another-release", object);
     object["metadata"]["annotations"]["meta.helm.sh/release-name"] = "demo";
     for (const auto* id : {"statefulsets/pool", "services/out", "persistentvolumeclaims/data"}) {
         server_.put(id, object);
@@ -219,10 +221,10 @@ TEST_F(ReleaseObjects, LeftoversAreDeletedOnlyAfterHelmHasUninstalledTheCluster)
     server_.put("services/kept", object);
     for (const auto* id : {"configmaps/demo", "services/demo-coordinator"}) {
         server_.put(id, {});
-        EXPECT_FALSE(run_here(remove_leftovers(server_.api(), "demo")));
+        EXPECT_FALSE(run_here(remove_leftovers(server_.api(), "demo", "demo")));
         server_.remove(id);
     }
-    EXPECT_THAT(run_here(remove_leftovers(server_.api(), "demo")).value(),
+    EXPECT_THAT(run_here(remove_leftovers(server_.api(), "demo", "demo")).value(),
                 ElementsAre("statefulsets/pool", "services/out"));
 }
 
