@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 #include <signal.h>
 #include <unistd.h>
-
 #include <algorithm>
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
@@ -86,7 +85,7 @@ Agent::Agent(Inputs inputs)
       upgrade_({.node = node_,
                 .journal = journal_,
                 .disk = disk_,
-                .folder = in_.folders.run() / "agents",
+                .folders = in_.folders,
                 .replace =
                     [this](const std::string& binary) { init_.send(init::ReplaceAgent{binary}); }}),
       collector_(loop_.get_executor(), clock_,
@@ -430,7 +429,8 @@ void Agent::prepare(std::uint64_t ticket) {
         .tell_action = [this](const std::string& code,
                               const std::string& what) { tell_action(code, what); },
         .cause_removed = [this] { node_.on_cause_removed(); },
-        .requests = api_.start_requests};
+        .requests = api_.start_requests,
+        .revocations = api_.revocations};
     net::co_spawn(loop_, run_start_sequence(std::move(sequence)),
                   [this, ticket](const std::exception_ptr& failure, Preparation preparation) {
                       if (failure) {

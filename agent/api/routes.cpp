@@ -15,6 +15,7 @@
 #include "agent/api/partition_logs_route.hpp"
 #include "agent/api/quorum_recovery_routes.hpp"
 #include "agent/api/replica_routes.hpp"
+#include "agent/api/scram_records_route.hpp"
 #include "agent/relay/relay_routes.hpp"
 #include "agent/secrets/agent_credentials.hpp"
 #include "common/base/json.hpp"
@@ -31,10 +32,12 @@ using http::Request;
 using http::Response;
 using http::Role;
 
-net::awaitable<Response> get_node(ApiParts& parts, Request /*request*/) {
+net::awaitable<Response> get_node(ApiParts& parts, Request request) {
     auto report = parts.report();
     parts.fence.describe(report);
     parts.drains.describe(report);
+    parts.revocations.describe(report);
+    parts.revocations.has_coordinator |= request.peer.role == Role::coordinator;
     co_return http::json_response(to_json_value(std::move(report)));
 }
 
@@ -129,6 +132,7 @@ std::vector<http::Route> make_routes(ApiParts& parts) {
         {"GET", "/v1/partition-logs", Role::viewer, json_handler(parts, get_partition_logs)},
         {"GET", "/v1/password-serials", Role::viewer, bind(parts, get_password_serials)},
         next_document_route(parts),
+        scram_records_route(parts),
         {"GET", "/v1/kafka-versions/{version}", Role::viewer,
          json_handler(parts, get_kafka_version)},
         {"GET", "/v1/stored-features", Role::viewer, json_handler(parts, get_stored_features)},
@@ -136,7 +140,8 @@ std::vector<http::Route> make_routes(ApiParts& parts) {
     };
     for (auto& more :
          {make_relay_routes(parts.node.identity()), make_jvm_routes(parts), parts.drains.routes(),
-          quorum_recovery_routes(parts), dynamic_settings_routes(parts), replica_routes(parts)}) {
+          parts.revocations.routes(), quorum_recovery_routes(parts), dynamic_settings_routes(parts),
+          replica_routes(parts)}) {
         routes.insert(routes.end(), more.begin(), more.end());
     }
     return parts.fence.guard(std::move(routes));

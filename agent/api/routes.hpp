@@ -8,6 +8,7 @@
 
 #include "agent/api/coordinator_fence.hpp"
 #include "agent/api/drain_routes.hpp"
+#include "agent/api/revocation_copy.hpp"
 #include "agent/api/start_requests.hpp"
 #include "agent/health/probe_answers.hpp"
 #include "agent/logs/log_store.hpp"
@@ -54,6 +55,7 @@ struct ApiParts {
     std::function<boost::asio::awaitable<Result<void>>(Peers)> take_peers = {};
     CoordinatorFence fence{folders, disk, clock};
     DrainRoutes drains{folders.state(), disk};
+    RevocationCopy revocations{folders, node.identity(), disk};
     bool is_terminating = false;  // Its pod or service has received a stop signal.
     StartRequests start_requests = {};
     std::map<std::string, WallTime> listener_certificates = {};  // Their expiry, by listener.

@@ -6,6 +6,7 @@
 #include <iomanip>
 #include <sstream>
 
+#include "agent/config/remote_index.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/replication_password.hpp"
 #include "common/document/brokers_listeners.hpp"
@@ -195,10 +196,11 @@ bool controllers_reload_themselves(const Document& document) {
 
 bool needs_extensions(const Document& document, Role role) {
     const auto has_class = [&](const Listener& listener) {
-        return guards_reserved_names(document, listener) || accepts(listener, "plain");
+        return gets_client_builder(document, listener) || accepts(listener, "plain");
     };
     return role != Role::zookeeper &&
            (controllers_reload_themselves(document) ||
+            (role == Role::kafka && index_logs_in_as_broker(document)) ||
             (role == Role::kafka && std::ranges::any_of(document.kafka.listeners, has_class)));
 }
 
@@ -217,7 +219,7 @@ void add_clients_login(const Document& document, const Listener& listener, std::
     if (listener.authentication == "mtls") {
         keys.set(document::kMappingRulesKey, mapping_rules(document, listener.name));
     }
-    if (guards_reserved_names(document, listener)) {
+    if (gets_client_builder(document, listener)) {
         keys.set("principal.builder.class", "ballast.ClientPrincipalBuilder");
     }
     if (!sasl_mechanism(listener).empty()) {

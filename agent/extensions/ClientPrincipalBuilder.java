@@ -1,16 +1,79 @@
 package ballast;
 
+import java.security.cert.X509Certificate;
+import java.util.Map;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.security.auth.AuthenticationContext;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.security.auth.SaslAuthenticationContext;
+import org.apache.kafka.common.security.auth.SslAuthenticationContext;
 
 /**
  * The principal builder of client listeners. It names clients as Kafka does, except that an
  * authenticated client cannot have a reserved name: Kafka's super users apply on every listener.
+ *
+ * <p>Kafka creates a builder for each connection and calls it for each request, on one thread. If
+ * the builder throws, Kafka drops the request and closes the connection, which ends a revoked user's
+ * access.
  */
 public final class ClientPrincipalBuilder extends GatedPrincipalBuilder {
+    static {
+        RevocationList.start();
+    }
+
+    private final long openedAt = System.nanoTime();
+    private KafkaPrincipal principal;
+    private Map<String, Revocation> passed;
+
     @Override
     public KafkaPrincipal build(AuthenticationContext context) {
-        final KafkaPrincipal principal = super.build(context);
+        if (principal == null) {
+            principal = withoutReservedName(super.build(context));
+        }
+        final Map<String, Revocation> revocations = RevocationList.current;
+        if (revocations != passed) {
+            if (isPasswordRevoked(context, revocations) || isCertificateRevoked(context, revocations)) {
+                // It has no stack trace. agent/logs/refusal_limit.cpp looks for these words.
+                throw new AuthenticationException("Ballast has revoked these credentials of " + principal);
+            }
+            passed = revocations;
+        }
+        return principal;
+    }
+
+    private boolean isPasswordRevoked(AuthenticationContext context, Map<String, Revocation> revocations) {
+        final Revocation entry = revocations.get(principal.getName());
+        if (entry == null || !(context instanceof SaslAuthenticationContext)) {
+            return false;
+        }
+        final String mechanism = ((SaslAuthenticationContext) context).server().getMechanismName();
+        return (mechanism.equals("PLAIN") || mechanism.startsWith("SCRAM-"))
+                && openedAt - entry.closesBefore < 0;
+    }
+
+    private boolean isCertificateRevoked(AuthenticationContext context, Map<String, Revocation> revocations) {
+        if (!(context instanceof SslAuthenticationContext)) {
+            return false;
+        }
+        final X509Certificate certificate;
+        try {
+            certificate = (X509Certificate)
+                    ((SslAuthenticationContext) context).session().getPeerCertificates()[0];
+        } catch (SSLPeerUnverifiedException withoutCertificate) {
+            return false;
+        }
+        // Mapping rules can give the certificate of a user another principal than the user's name.
+        final String subject = certificate.getSubjectX500Principal().getName();
+        return revokes(revocations.get(principal.getName()), certificate)
+                || (subject.startsWith("CN=") && revokes(revocations.get(subject.substring(3)), certificate));
+    }
+
+    private static boolean revokes(Revocation entry, X509Certificate certificate) {
+        return entry != null && certificate.getNotBefore().getTime() / 1000 <= entry.certificatesUntilSeconds;
+    }
+
+    private static KafkaPrincipal withoutReservedName(KafkaPrincipal principal) {
         // Kafka returns this very object for a client that did not authenticate.
         if (principal == KafkaPrincipal.ANONYMOUS || !isReserved(principal.getName())) {
             return principal;

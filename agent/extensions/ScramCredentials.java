@@ -53,6 +53,22 @@ public final class ScramCredentials extends Provider implements SaslServerFactor
         if (handler == null) {
             throw new IOException("the broker does not offer " + mechanism + " on " + listener);
         }
+        return lookUp(handler, user);
+    }
+
+    /** Returns null if the user has no credential, or nobody has used the mechanism yet. */
+    static byte[] salt(String mechanism, String user) {
+        final CallbackHandler handler = HANDLERS.get(mechanism);
+        try {
+            final ScramCredential credential = handler == null ? null : lookUp(handler, user);
+            return credential == null ? null : credential.salt();
+        } catch (IOException | UnsupportedCallbackException e) {
+            return null;
+        }
+    }
+
+    private static ScramCredential lookUp(CallbackHandler handler, String user)
+            throws IOException, UnsupportedCallbackException {
         final ScramCredentialCallback answer = new ScramCredentialCallback();
         handler.handle(new Callback[] {new NameCallback("username", user), answer});
         return answer.scramCredential();

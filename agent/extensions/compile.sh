@@ -19,4 +19,4 @@ pack() { # JAR ATTRIBUTE CLASS
 
 cd "$output"
 pack shutdown-without-quorum.jar Agent-Class ShutdownWithoutQuorum
-pack keep-scram-users.jar Premain-Class KeepScramUsers
+pack kafka-corrections.jar Premain-Class KafkaCorrections

@@ -12,11 +12,13 @@ extern const std::string_view kClientPrincipalBuilder;
 extern const std::string_view kClientGate;
 extern const std::string_view kGatedPrincipalBuilder;
 extern const std::string_view kPlainPasswordCheck;
+extern const std::string_view kRevocation;
+extern const std::string_view kRevocationList;
 extern const std::string_view kRotatedPasswordCheck;
 extern const std::string_view kScramCredentials;
 extern const std::string_view kReloadingSslEngineFactory;
 extern const std::string_view kShutdownWithoutQuorum;
-extern const std::string_view kKeepScramUsers;
+extern const std::string_view kKafkaCorrections;
 }  // namespace embedded
 
 Result<void> write_extensions(const std::filesystem::path& folder) {
@@ -27,12 +29,15 @@ Result<void> write_extensions(const std::filesystem::path& folder) {
           std::pair{"ClientGate.class", embedded::kClientGate},
           std::pair{"GatedPrincipalBuilder.class", embedded::kGatedPrincipalBuilder},
           std::pair{"PlainPasswordCheck.class", embedded::kPlainPasswordCheck},
+          std::pair{"Revocation.class", embedded::kRevocation},
+          std::pair{"RevocationList.class", embedded::kRevocationList},
           std::pair{"RotatedPasswordCheck.class", embedded::kRotatedPasswordCheck},
           std::pair{"ScramCredentials.class", embedded::kScramCredentials},
           std::pair{"ReloadingSslEngineFactory.class", embedded::kReloadingSslEngineFactory}}) {
         TRY_VOID(write_file_durably(package / name, content, kPrivateFile));
     }
-    return write_file_durably(folder / kKeepScramUsersJar, embedded::kKeepScramUsers, kPrivateFile);
+    return write_file_durably(folder / kKafkaCorrectionsJar, embedded::kKafkaCorrections,
+                              kPrivateFile);
 }
 
 std::string_view shutdown_without_quorum_jar() {

@@ -8,9 +8,9 @@
 
 namespace ballast::agent {
 
-constexpr const char* kKeepScramUsersJar = "keep-scram-users.jar";
+constexpr const char* kKafkaCorrectionsJar = "kafka-corrections.jar";
 
-// Writes kKeepScramUsersJar and the classes that Kafka's settings name below `folder`, which is
+// Writes kKafkaCorrectionsJar and the classes that Kafka's settings name below `folder`, which is
 // then an entry of the class path. Errors: io.
 Result<void> write_extensions(const std::filesystem::path& folder);
 

@@ -18,6 +18,7 @@
 #include "agent/start/birth_question.hpp"
 #include "agent/start/broker_rack.hpp"
 #include "agent/start/former_vote.hpp"
+#include "agent/start/peer_revocations.hpp"
 #include "agent/start/recovery_question.hpp"
 #include "agent/start/replica_replacement.hpp"
 #include "agent/start/settings_repair.hpp"
@@ -189,6 +190,9 @@ net::awaitable<Preparation> run_start_sequence(StartSequence sequence) {
         }
     }
     if (const auto brought = co_await sequence.bring_secrets(); !brought) {
+        co_return held(brought.error(), inputs);
+    }
+    if (const auto brought = co_await bring_revocations(sequence); !brought) {
         co_return held(brought.error(), inputs);
     }
     // First, for it may take seconds, and the facts must be of the moment of the start.

@@ -7,6 +7,7 @@
 #include <map>
 #include <string>
 
+#include "agent/api/revocation_copy.hpp"
 #include "agent/api/start_requests.hpp"
 #include "agent/facts/registration_watch.hpp"
 #include "agent/node/node.hpp"
@@ -42,6 +43,7 @@ struct StartSequence {
     std::function<void(const std::string& code, const std::string& what)> tell_action;
     std::function<void()> cause_removed;  // what ended the last JVM is about to be put right
     StartRequests& requests;
+    RevocationCopy& revocations;
 };
 
 // Never asks for more than it may: what cannot be found out within a second or two is unknown, and

@@ -15,6 +15,12 @@ LogIntake::LogIntake(boost::asio::any_io_executor executor, const Clock& clock, 
     : clock_(clock), store_(store), on_entry_(std::move(on_entry)), silence_(std::move(executor)) {}
 
 void LogIntake::take(const LogEntry& entry) {
+    if (is_refusal_of_revoked_user(entry)) {
+        if (const auto summary = refusals_.shorten(entry, clock_.steady())) {
+            take(*summary);
+        }
+        return;
+    }
     store_.append(entry);
     if (container_log_) {
         container_log_->write(entry);

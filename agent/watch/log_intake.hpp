@@ -9,6 +9,7 @@
 #include "agent/logs/container_log.hpp"
 #include "agent/logs/log_parser.hpp"
 #include "agent/logs/log_store.hpp"
+#include "agent/logs/refusal_limit.hpp"
 #include "common/base/clock.hpp"
 #include "common/init_protocol/protocol.hpp"
 
@@ -39,6 +40,7 @@ class LogIntake {
     LogParser err_{"stderr"};
     std::optional<ContainerLog> container_log_;
     boost::asio::steady_timer silence_;
+    RefusalLimit refusals_;
 
     void take(const LogEntry& entry);
     void flush_after_silence();

@@ -276,6 +276,8 @@ void members(auto& json, NodeReport& report) {
     json.if_any("placement", report.placement);
     json.if_any("fenced_coordinator", report.fenced_coordinator);
     json.if_any("drains_digest", report.drains_digest);
+    json.if_any("revocations_held", report.revocations_held);
+    json.if_any("revocations_obstacle", report.revocations_obstacle);
     json.if_any("drained", report.drained);
     json("next_start", report.next_start);
     json.if_any("controller", report.controller);

@@ -209,6 +209,9 @@ struct NodeReport {
     std::shared_ptr<const Symptoms> symptoms = {};
     // Read it with stop_purpose().
     std::optional<std::string> stopped_for = {};
+    // The digest of its list of revoked users, or empty if it has none.
+    std::optional<std::string> revocations_held = {};
+    std::optional<std::string> revocations_obstacle = {};  // See revocation_obstacles.hpp.
 
     bool run_wanted() const { return intent != "stopped"; }
 };

@@ -98,8 +98,8 @@ std::optional<ConfigEntry> own_principal_builder(const Kafka& kafka, std::string
                                                                             : std::nullopt;
 }
 
-bool guards_reserved_names(const Document& document, const Listener& listener) {
-    return has_authorizer(document) && !listener.authentication.empty() &&
+bool gets_client_builder(const Document& document, const Listener& listener) {
+    return !listener.authentication.empty() &&
            !own_principal_builder(document.kafka, listener.name);
 }
 

@@ -46,7 +46,7 @@ bool has_authorizer(const Document& document);
 // The user's principal.builder.class for this listener, unless it is Kafka's default.
 std::optional<ConfigEntry> own_principal_builder(const Kafka& kafka, std::string_view listener);
 // Whether the listener gets Ballast's principal builder, which keeps clients from the names of
-// Ballast's super users.
-bool guards_reserved_names(const Document& document, const Listener& listener);
+// Ballast's super users, and refuses revoked users.
+bool gets_client_builder(const Document& document, const Listener& listener);
 
 }  // namespace ballast::document

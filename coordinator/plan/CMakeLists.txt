@@ -1,5 +1,5 @@
 ballast_library(coordinator_plan
-  SOURCES birth.cpp controller_rule.cpp controller_switch.cpp departures.cpp disk_findings.cpp document_change.cpp
+  SOURCES revocation_proofs.cpp birth.cpp controller_rule.cpp controller_switch.cpp departures.cpp disk_findings.cpp document_change.cpp
     document_steps.cpp security_change.cpp ensemble.cpp evidence.cpp finding.cpp node_rule.cpp
     planned_restarts.cpp trouble.cpp verdict.cpp server_rule.cpp migration.cpp upgrade_notes.cpp evictions.cpp
     generations.cpp move_checks.cpp stray_rules.cpp change_gate.cpp stale_revision.cpp revision_text.cpp

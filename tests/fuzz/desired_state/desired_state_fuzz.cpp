@@ -1,4 +1,4 @@
-// A desired state, a placement, the inter-broker passwords and a backup schedule.
+// A desired state, a placement, the inter-broker passwords, a backup schedule and revoked users.
 #include <cstddef>
 #include <cstdint>
 #include <cstdlib>
@@ -6,6 +6,7 @@
 #include "common/base/json.hpp"
 #include "common/cluster/desired_state.hpp"
 #include "common/cluster/replication_password.hpp"
+#include "common/cluster/revocations.hpp"
 #include "coordinator/state/backup_schedule.hpp"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
@@ -16,6 +17,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     const auto schedule = parse_backup_schedule(parse_json(text).value_or(Json::Value()));
     if ((state && state->generation < 0) || parse_placement(to_string(placement)) != placement ||
         parse_replication_passwords(text).serial < 0 || (schedule && schedule->keep < 1)) {
+        std::abort();
+    }
+    if (const auto list = parse_revocations(text); list && revocations_text(*list) != text) {
         std::abort();
     }
     return 0;

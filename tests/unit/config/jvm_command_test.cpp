@@ -65,7 +65,7 @@ TEST_F(JvmCommand, OfAZooKeeperServer) {
 
 TEST_F(JvmCommand, KeepsScramUsersOnKraftNodes) {
     const auto has_agent = [&] {
-        return join(built().argv, "\n").contains("/classes/keep-scram-users.jar");
+        return join(built().argv, "\n").contains("/classes/kafka-corrections.jar");
     };
     broker_.quorum.cluster_id = "bmV2ZXItYS1mYWxzZS15ZQ";
     for (const auto role : {Role::controller, Role::kafka}) {

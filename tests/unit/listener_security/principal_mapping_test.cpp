@@ -81,7 +81,7 @@ TEST(PrincipalMapping, ChangeNamesTheAclsAndSuperUsers) {
     EXPECT_TRUE(coordinator::is_less_secure(kChange, to, from));
 }
 
-TEST(ReservedPrincipals, AreGuardedOnEachAuthenticatedListenerWithAnAuthorizer) {
+TEST(ReservedPrincipals, AreGuardedOnEachAuthenticatedListener) {
     const std::string needs = "kerberos: {realm: A, keytab: /k}\noauth: {keys: 'https://a/k'}\n";
     const auto acls = needs + "authorization: {superUsers: []}\n";
     const auto is_guarded = [](const std::string& body) {
@@ -96,7 +96,7 @@ TEST(ReservedPrincipals, AreGuardedOnEachAuthenticatedListenerWithAnAuthorizer) 
         const auto listener = fmt::format("tls: true, authentication: {}", login);
         EXPECT_TRUE(is_guarded(text(listener, "", acls))) << login;
         EXPECT_TRUE(is_guarded(text(listener, "authorizer.class.name: a.B", needs))) << login;
-        EXPECT_FALSE(is_guarded(text(listener, "", needs))) << login;
+        EXPECT_TRUE(is_guarded(text(listener, "", needs))) << login;
         EXPECT_FALSE(is_guarded(text(listener, "principal.builder.class: a.B", acls))) << login;
     }
 }

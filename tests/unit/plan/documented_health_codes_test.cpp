@@ -56,8 +56,9 @@ std::set<std::string> reported_health_codes() {
     for (const auto* file :
          {"controller_rule.cpp", "disk_findings.cpp", "ensemble.cpp", "evenness.cpp",
           "evidence.cpp", "may_stop.cpp", "node_rule.cpp", "node_rule.hpp", "planned_restarts.cpp",
-          "rack_coverage.cpp", "roll_plan.cpp", "server_rule.cpp", "stray_rules.hpp", "verdict.cpp",
-          "node_findings.cpp", "slow_brokers.cpp", "slow_brokers.hpp"}) {
+          "rack_coverage.cpp", "revocation_proofs.cpp", "roll_plan.cpp", "server_rule.cpp",
+          "stray_rules.hpp", "verdict.cpp", "node_findings.cpp", "slow_brokers.cpp",
+          "slow_brokers.hpp"}) {
         collect_health_codes(rules / file, CodeLiterals::all, codes);
     }
     // These add findings, and also contain error codes that `health` never reports.

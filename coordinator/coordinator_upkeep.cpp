@@ -1,0 +1,96 @@
+// Starts the coordinator's background tasks.
+#include <boost/asio/co_spawn.hpp>
+#include <exception>
+#include <string>
+#include <utility>
+
+#include "coordinator/api/operation_routes.hpp"
+#include "coordinator/coordinator.hpp"
+#include "coordinator/upkeep/backup_keeper.hpp"
+#include "coordinator/upkeep/certificate_keeper.hpp"
+#include "coordinator/upkeep/declarations_keeper.hpp"
+#include "coordinator/upkeep/healing_keeper.hpp"
+#include "coordinator/upkeep/leak_keeper.hpp"
+#include "coordinator/upkeep/lost_users_keeper.hpp"
+#include "coordinator/upkeep/open_access_notice.hpp"
+#include "coordinator/upkeep/registration_keeper.hpp"
+#include "coordinator/upkeep/revocation_keeper.hpp"
+#include "coordinator/upkeep/slow_broker_keeper.hpp"
+#include "coordinator/upkeep/state_keeper.hpp"
+#include "coordinator/usage/client_load_keeper.hpp"
+
+namespace ballast::coordinator {
+
+namespace net = boost::asio;
+
+void Coordinator::rethrow_failure(const std::exception_ptr& thrown) {
+    if (thrown) {
+        std::rethrow_exception(thrown);
+    }
+}
+
+void Coordinator::start_upkeep() {
+    const ClusterFolder folder{in_.tokens.parent_path().parent_path()};
+    if (in_.deployment != Deployment::kubernetes) {
+        keeper_.own().placement = in_.placement.number;
+        keeper_.own().doubt = state_not_compared();
+        net::co_spawn(loop_,
+                      keep_state({.upkeep = upkeep_parts(NoticesOf::platform),
+                                  .operations = operations_,
+                                  .folder = folder,
+                                  .address = in_.identity.address,
+                                  .restart = [this](const std::string& why) { end(0, why); }}),
+                      rethrow_failure);
+        net::co_spawn(loop_,
+                      keep_backups({.upkeep = upkeep_parts(NoticesOf::backups),
+                                    .workers = workers_,
+                                    .folder = folder,
+                                    .book = std::as_const(operations_).book(),
+                                    .journal = [this] { return export_journal(api_); }}),
+                      rethrow_failure);
+    }
+    net::co_spawn(loop_,
+                  keep_own_certificate(upkeep_parts(NoticesOf::certificates), api_.administer),
+                  rethrow_failure);
+    net::co_spawn(loop_,
+                  keep_declarations({.upkeep = upkeep_parts(NoticesOf::declarations),
+                                     .folder = folder,
+                                     .book = std::as_const(operations_).book(),
+                                     .administer = api_.administer,
+                                     .begin =
+                                         [this](OperationRequest wanted) {
+                                             return begin_unasked(std::move(wanted));
+                                         }}),
+                  rethrow_failure);
+    net::co_spawn(loop_,
+                  keep_healing({.upkeep = upkeep_parts(NoticesOf::healing),
+                                .book = std::as_const(operations_).book(),
+                                .begin =
+                                    [this](OperationRequest wanted) {
+                                        return begin_unasked(std::move(wanted));
+                                    }}),
+                  rethrow_failure);
+    net::co_spawn(
+        loop_,
+        keep_client_load(api_, api_.usage, [this](const std::string& event) { tell(event); }),
+        rethrow_failure);
+    net::co_spawn(loop_,
+                  keep_slow_brokers_out({.upkeep = upkeep_parts(NoticesOf::slow_brokers),
+                                         .book = std::as_const(operations_).book(),
+                                         .departures = departures_,
+                                         .administer = api_.administer}),
+                  rethrow_failure);
+    net::co_spawn(loop_, keep_open_access_notice(upkeep_parts(NoticesOf::open_access)),
+                  rethrow_failure);
+    net::co_spawn(loop_, keep_scram_users(upkeep_parts(NoticesOf::lost_users), api_.administer),
+                  rethrow_failure);
+    net::co_spawn(loop_, keep_leak_findings(upkeep_parts(NoticesOf::leaks)), rethrow_failure);
+    net::co_spawn(loop_,
+                  keep_revocations(upkeep_parts(NoticesOf::revocations), folder, api_.administer),
+                  rethrow_failure);
+    net::co_spawn(loop_, settings_.run(), rethrow_failure);
+    net::co_spawn(loop_, keep_registrations(upkeep_parts(NoticesOf::registrations)),
+                  rethrow_failure);
+}
+
+}  // namespace ballast::coordinator

@@ -1,0 +1,128 @@
+#include "coordinator/upkeep/revocation_keeper.hpp"
+
+#include <chrono>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "common/cluster/revocations.hpp"
+#include "common/net/blocking.hpp"
+#include "common/net/pause.hpp"
+#include "coordinator/admin/users/enforcement.hpp"
+#include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/revocation_proofs.hpp"
+#include "coordinator/state/revocation_file.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+class RevocationKeeper {
+  public:
+    RevocationKeeper(const UpkeepParts& parts, const ClusterFolder& folder,
+                     const Administer& administer)
+        : parts_(parts), folder_(folder), administer_(administer) {}
+
+    boost::asio::awaitable<void> look() {
+        const auto now = parts_.clock.steady();
+        if (now >= next_read_ || (now >= next_delivery_ && !outdated_nodes().empty())) {
+            co_await read();
+            if (auto nodes = outdated_nodes(); !nodes.empty()) {
+                co_await deliver(std::move(nodes));
+                co_await read();
+            }
+        }
+        report();
+    }
+
+  private:
+    static constexpr std::chrono::seconds kRetry{5};
+    // Longer than a delivery, and than Kafka takes to notice a dead broker.
+    static constexpr std::chrono::seconds kGrace{30};
+
+    const UpkeepParts& parts_;
+    const ClusterFolder& folder_;
+    const Administer& administer_;
+    std::string digest_;
+    bool is_empty_ = true;
+    SteadyTime next_read_;
+    SteadyTime next_delivery_;
+    std::string failure_;
+    std::map<std::string, SteadyTime> unenforced_since_;
+    std::vector<Notice> notices_;
+
+    // An entry that has expired makes every node outdated, and the delivery removes it.
+    boost::asio::awaitable<void> read() {
+        const auto now = parts_.clock.wall();
+        const auto found = co_await run_blocking(parts_.disk, [this, now] {
+            auto list = read_revocations(folder_);
+            drop_expired_revocations(list, now);
+            return std::pair(revocations_digest(list), list.empty());
+        });
+        digest_ = found.first;
+        is_empty_ = found.second;
+        next_read_ = parts_.clock.steady() + kRetry;
+    }
+
+    std::set<std::string> outdated_nodes() const {
+        std::set<std::string> names;
+        const auto& view = parts_.views.view();
+        for (const auto& node : view.nodes) {
+            if (is_fresh(view, node.heard) && node.revocations_held.value_or(digest_) != digest_) {
+                names.insert(node.name);
+            }
+        }
+        return names;
+    }
+
+    boost::asio::awaitable<void> deliver(std::set<std::string> names) {
+        Result<void> delivered;
+        AdminWork work = [&](const AdminCluster& cluster) {
+            auto nodes = cluster.nodes;
+            std::erase_if(nodes, [&](const auto& node) { return !names.contains(node.name); });
+            delivered = deliver_revocations(cluster, nodes);
+            return std::string();
+        };
+        if (auto ran = co_await administer_(std::move(work)); !ran) {
+            delivered = std::move(ran);
+        }
+        const auto failure = delivered ? std::string() : delivered.error().message;
+        if (std::exchange(failure_, failure) != failure && !delivered) {
+            parts_.tell("cannot deliver the list of revoked users: " + failure);
+        }
+        next_delivery_ = delivered ? SteadyTime{} : parts_.clock.steady() + kRetry;
+    }
+
+    void report() {
+        const auto now = parts_.clock.steady();
+        auto before = std::exchange(unenforced_since_, {});
+        std::vector<Unenforced> lasting;
+        if (!is_empty_) {
+            for (auto& broker : find_unenforced(revocation_proofs(parts_.views.view()), digest_)) {
+                const auto since = before.try_emplace(broker.node, now).first->second;
+                unenforced_since_[broker.node] = since;
+                if (!broker.may_pass || now - since >= kGrace) {
+                    lasting.push_back(std::move(broker));
+                }
+            }
+        }
+        if (auto notices = unenforced_notices(lasting); notices != notices_) {
+            notices_ = notices;
+            parts_.set_notices(std::move(notices));
+        }
+    }
+};
+
+}  // namespace
+
+boost::asio::awaitable<void> keep_revocations(UpkeepParts parts, ClusterFolder folder,
+                                              Administer administer) {
+    RevocationKeeper keeper(parts, folder, administer);
+    for (;;) {
+        co_await async_pause(std::chrono::seconds{1});
+        co_await keeper.look();
+    }
+}
+
+}  // namespace ballast::coordinator
