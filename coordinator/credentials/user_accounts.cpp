@@ -52,6 +52,10 @@ Error left_unfinished(Error error, std::string_view verb, const std::string& nam
 
 }  // namespace
 
+bool is_reserved_user(const std::string& name) {
+    return std::ranges::count(kReservedUsers, name, &ReservedUser::name) != 0;
+}
+
 RequiredCredentials required_credentials(const document::Document& document,
                                          std::string_view authentication) {
     const auto asks_for = [&](std::string_view type) {
@@ -154,7 +158,8 @@ Result<std::string> UserAccounts::create(const std::string& name) {
                         name));
     }
     // client.crt is written last. The other two files may have been moved to the client.
-    const bool has_certificate = read_file(users_ / name / kUserCertificate).has_value();
+    const bool has_certificate = read_file(users_ / name / kUserCertificate).has_value() &&
+                                 !issuer_.is_certificate_revoked(name);
     if (required_.mechanisms.empty() ? has_certificate : !in_kafka.empty() && here.password) {
         return fail(ErrorKind::refused,
                     fmt::format("user {0} already exists; `ballast user rotate {0}` gives it new "
@@ -166,25 +171,45 @@ Result<std::string> UserAccounts::create(const std::string& name) {
     }
     // Kafka does not reveal whether its password is the one from the interrupted command.
     return fmt::format(
-        "created user {0}{1}; `ballast client-config {0}` prints its client settings\n", name,
+        "created user {0}{1}; `ballast client-config {0} --to DIR` writes its client settings\n",
+        name,
         in_kafka.empty() ? ""
                          : " by finishing an interrupted `user create`, whose password replaces "
                            "any that was set in Kafka since");
 }
 
-Result<std::string> UserAccounts::rotate(const std::string& name) {
+Result<std::string> UserAccounts::rotate(const std::string& name, const UserStep& revoke) {
     TRY(const auto in_kafka, check_and_look_up(name));
     if (in_kafka.empty() && !files(name).folder) {
         return fail(
             ErrorKind::not_found,
             fmt::format("there is no user {0}; `ballast user create {0}` creates it", name));
     }
-    if (auto done = issue(name, in_kafka, required_.certificate); !done) {
-        return std::unexpected(left_unfinished(std::move(done).error(), "rotate", name));
+    const auto old_certificate = tls::certificate_expiry(users_ / name / kUserCertificate);
+    const bool was_revoked = issuer_.is_certificate_revoked(name);
+    // The new certificate must begin after those that are revoked.
+    auto done = revoke ? revoke() : Result<void>();
+    if (done) {
+        done = issue(name, in_kafka, required_.certificate);
     }
-    return fmt::format(
-        "user {0} has new credentials{1}; `ballast client-config {0}` prints its client settings\n",
+    if (!done) {
+        return std::unexpected(
+            left_unfinished(std::move(done).error(), revoke ? "rotate --revoke" : "rotate", name));
+    }
+    auto text = fmt::format(
+        "user {0} has new credentials{1}; `ballast client-config {0} --to DIR` writes its client "
+        "settings\n",
         name, in_kafka.empty() ? "" : ", and its old password no longer works");
+    if (!revoke) {
+        text += fmt::format(
+            "its open connections keep working{}; to end that, run `ballast user rotate {} "
+            "--revoke`\n",
+            old_certificate && !was_revoked
+                ? ", and its earlier certificates stay valid until " + to_rfc3339(*old_certificate)
+                : "",
+            name);
+    }
+    return text;
 }
 
 Result<std::vector<ScramMechanism>> UserAccounts::check_completion(const std::string& name,
@@ -211,48 +236,39 @@ Result<void> UserAccounts::complete(const std::string& name, std::string passwor
     return issue(name, in_kafka, required_.certificate, password);
 }
 
-Result<std::string> UserAccounts::remove(const std::string& name) {
+Result<std::string> UserAccounts::remove(const std::string& name, const RemovalSteps& steps) {
     TRY(const auto in_kafka, issuer_.mechanisms(name));
     const bool has_folder = files(name).folder;
-    if (in_kafka.empty() && !has_folder) {
+    if (in_kafka.empty() && !has_folder && !steps.exists_elsewhere) {
         return fail(ErrorKind::not_found, fmt::format("there is no user {}", name));
     }
+    // A step that fails does not keep the others from ending the user's access.
+    auto done = steps.revoke();
+    const auto note = [&](Result<void> next) { done = done ? std::move(next) : std::move(done); };
     // Both, since the broker that answered may not have seen the latest change.
-    for (const auto mechanism : {ScramMechanism::sha_256, ScramMechanism::sha_512}) {
-        if (auto done = issuer_.delete_password(name, mechanism); !done) {
-            return std::unexpected(left_unfinished(std::move(done).error(), "delete", name));
-        }
+    for (const auto mechanism : {ScramMechanism::sha_512, ScramMechanism::sha_256}) {
+        note(issuer_.delete_password(name, mechanism));
     }
-    const auto left = issuer_.mechanisms(name);
-    if (!left) {
-        return std::unexpected(left_unfinished(left.error(), "delete", name));
+    note(steps.remove_rights());
+    // The files go last, because they tell the next attempt that there is such a user.
+    if (done && has_folder) {
+        done = remove_files(name);
     }
-    if (!left->empty()) {
-        return fail(ErrorKind::refused,
-                    fmt::format("a broker still accepts the password of user {0}; run `ballast "
-                                "user delete {0}` again. If that fails too, the active controller "
-                                "may have lost the user: run `ballast user rotate {0}` first",
-                                name));
+    if (!done) {
+        done.error().is_partial = true;
+        return std::unexpected(left_unfinished(std::move(done).error(), "delete", name));
     }
-    auto text = fmt::format("user {} is deleted", name);
-    if (has_folder) {
-        const auto folder = users_ / name;
-        if (const auto ends = tls::certificate_expiry(folder / kUserCertificate)) {
-            text += fmt::format(
-                "; copies of its certificate are valid until {}, so remove its ACLs too",
-                to_rfc3339(*ends));
-        }
-        TRY(const auto before, read_credential_files(folder));
-        std::error_code error;
-        if (std::filesystem::remove_all(folder, error); error) {
-            return std::unexpected(left_unfinished(
-                system_error("cannot remove " + folder.string(), error.value()), "delete", name));
-        }
-        if (auto saved = save_or_restore(name, before); !saved) {
-            return std::unexpected(left_unfinished(std::move(saved).error(), "delete", name));
-        }
+    return fmt::format("user {} is deleted\n", name);
+}
+
+Result<void> UserAccounts::remove_files(const std::string& name) {
+    const auto folder = users_ / name;
+    TRY(const auto before, read_credential_files(folder));
+    std::error_code error;
+    if (std::filesystem::remove_all(folder, error); error) {
+        return std::unexpected(system_error("cannot remove " + folder.string(), error.value()));
     }
-    return text + "\n";
+    return save_or_restore(name, before);
 }
 
 // `mechanisms` are those that Kafka has: the old password must not stay valid with any of them.

@@ -4,6 +4,7 @@
 
 #include <array>
 #include <filesystem>
+#include <functional>
 #include <map>
 #include <string>
 #include <string_view>
@@ -52,6 +53,8 @@ class CredentialIssuer {
     virtual Result<void> delete_password(const std::string& user,
                                          kafka::ScramMechanism mechanism) = 0;
     virtual Result<tls::Credentials> issue_certificate(const std::string& user) = 0;
+    // Whether brokers refuse the certificate that is stored for the user.
+    virtual bool is_certificate_revoked(const std::string& user) = 0;
     // Stores the users' files where they outlive the coordinator.
     virtual Result<void> save() = 0;
 };
@@ -75,6 +78,18 @@ struct UserFiles {
     bool whole_certificate = false;  // all three, and they belong together
 };
 
+// Whether the name is that of Ballast's own principals, or of clients without a login.
+bool is_reserved_user(const std::string& name);
+
+using UserStep = std::function<Result<void>()>;
+
+// What a deletion does besides removing the passwords and the files. Each step can be repeated.
+struct RemovalSteps {
+    bool exists_elsewhere = false;  // The user has rights, or may have another CA's certificate.
+    UserStep revoke = [] { return Result<void>(); };
+    UserStep remove_rights = [] { return Result<void>(); };
+};
+
 // The caller makes sure that only one process changes users at a time. The methods that change a
 // user return the text for standard output. Errors: invalid (the name), not_found, refused, io, and
 // those of the issuer.
@@ -85,8 +100,9 @@ class UserAccounts {
 
     // Never replaces a password that Kafka has, except to finish an interrupted create.
     Result<std::string> create(const std::string& name);
-    Result<std::string> rotate(const std::string& name);
-    Result<std::string> remove(const std::string& name);
+    // `revoke` ends the earlier credentials. Without it, the text says what stays valid.
+    Result<std::string> rotate(const std::string& name, const UserStep& revoke = {});
+    Result<std::string> remove(const std::string& name, const RemovalSteps& steps = {});
     // Issues what is required. Kafka gets `password`, or else the one that is stored; only a user
     // that Kafka does not know gets a generated one.
     Result<void> complete(const std::string& name, std::string password);
@@ -106,6 +122,7 @@ class UserAccounts {
     Result<void> issue(const std::string& name, std::vector<kafka::ScramMechanism> mechanisms,
                        bool with_certificate, const std::string& given = {});
     Result<void> save_or_restore(const std::string& name, const CredentialFiles& before);
+    Result<void> remove_files(const std::string& name);
     Result<void> write_certificate(const std::string& name);
     Result<std::string> pending_password(const std::string& name, const std::string& given);
 };

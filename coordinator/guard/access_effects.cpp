@@ -210,8 +210,9 @@ Effects effects_of(const UserChange& change) {
              .object = "user " + change.user,
              .key = removes ? kDeletion : "password",
              .to = change.user,
-             .message = removes ? "its clients lose their access"
-                                : "clients with its old password can no longer log in",
+             .message = removes          ? "its clients lose their access"
+                        : change.revokes ? "clients with its earlier credentials lose their access"
+                                         : "clients with its old password can no longer log in",
              .asks = removes}};
 }
 

@@ -108,6 +108,7 @@ struct UserChange {
     std::string revoked = {};  // As in AclChange. It is empty for a first grant.
     // The fingerprint of a replaced or deleted password with which the user returns.
     std::string discarded_password = {};
+    bool revokes = false;  // `replace` also ends its certificates and its open connections.
 };
 
 struct OffsetChange {

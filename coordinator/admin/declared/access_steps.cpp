@@ -12,6 +12,7 @@
 #include "coordinator/admin/topics/import_plan.hpp"
 #include "coordinator/guard/acl_checks.hpp"
 #include "coordinator/guard/acl_words.hpp"
+#include "coordinator/guard/user_rights.hpp"
 
 namespace ballast {
 namespace {
@@ -51,7 +52,7 @@ class AccessPlanner {
     const document::Declarations& declared_;
     const coordinator::Inventory& present_;
     const AccessCircumstances& now_;
-    Revocations revocations_;
+    RevokedAccess revocations_;
     // These users wait for the decision about the file's changes to access.
     struct ReturningUser {
         PlannedStep step;
@@ -62,6 +63,7 @@ class AccessPlanner {
     std::vector<ReturningUser> returning_;
     std::set<std::string> granted_;  // These rights are declared, and Kafka has them.
     std::set<kafka::Acl> was_applied_;
+    std::set<std::string> leaving_;  // This pass deletes these users.
 
     // Returns false if the user is marked for deletion but stays.
     bool plan_user(const DeclaredUser& user) {
@@ -82,9 +84,13 @@ class AccessPlanner {
         const bool has_acls = acls && !record_.deleted.contains("user " + user.name) &&
                               std::ranges::count(*acls, principal, &kafka::Acl::principal) != 0;
         EntryMarks marks(record_, now_.is_new_file, path, marks_of(user), user.confirm);
+        const auto steps_before = steps_.all().size();
         const bool goes = steps_.plan_deletion(
             marks, found->exists || has_acls, marks_of(user),
             guard::UserChange{user.name, guard::UserChange::Kind::remove}, user, *found);
+        if (steps_.all().size() > steps_before) {
+            leaving_.insert(user.name);
+        }
         if (goes && found->exists) {
             record_.add_removed(path);
         }
@@ -279,6 +285,31 @@ class AccessPlanner {
         steps_.add(std::move(step), std::move(acls), consent);
     }
 
+    // The deletion of a user also removes its undeclared allow ACLs, and opens no resource. They
+    // are part of this change too, so that a preview lists them and the record keeps them revoked.
+    void add_deleted_users_acls(guard::AclChange& acls) {
+        if (leaving_.empty() || !present_.acls) {
+            return;
+        }
+        acls.context = kafka_.acl_context();
+        if (acls.context.users) {
+            acls.context.users->insert("ballast-agent");
+        }
+        coordinator::Inventory left{.acls = present_.acls};
+        const coordinator::Inventory kept{.acls = declared_acls(declared_).wanted};
+        const auto document = acls.context.document.value_or(document::Document{});
+        for (const auto& user : leaving_) {
+            const auto own = guard::rights_to_remove(user, left, document, kept).acls;
+            for (const auto& acl : own.removed) {
+                left.acls->erase(acl);
+                granted_.erase(acl_path(acl));
+                std::erase(acls.removed, acl);
+                acls.removed.push_back(acl);
+            }
+            std::ranges::copy(own.added, std::back_inserter(acls.added));
+        }
+    }
+
     void plan_access(const std::set<std::string>& spared) {
         auto plan = plan_declared_access(declared_, spared, present_, record_, report_);
         auto& acls = plan.acls;
@@ -310,6 +341,7 @@ class AccessPlanner {
                 acls.context.users->insert(user.name);
             }
         }
+        add_deleted_users_acls(acls);
         add_acl_step(std::move(acls), returning);
     }
 };

@@ -181,8 +181,8 @@ void Overrides::note_reassignment(const std::string& topic, int replicas,
 void Overrides::mark_revoked(guard::AclChange& change) const {
     const AppliedRecord unread;
     const auto& record = state_ ? state_->record : unread;
-    Revocations(record, !failure_.empty() || record.has_dropped || record.doubts_grants ||
-                            !record.gap.empty())
+    RevokedAccess(record, !failure_.empty() || record.has_dropped || record.doubts_grants ||
+                              !record.gap.empty())
         .mark(change);
 }
 

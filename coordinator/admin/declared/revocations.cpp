@@ -29,7 +29,7 @@ std::optional<kafka::Acl> revoked_rights_in(const kafka::Acl& added, const kafka
 
 }  // namespace
 
-Revocations::Revocations(const AppliedRecord& record, bool doubts)
+RevokedAccess::RevokedAccess(const AppliedRecord& record, bool doubts)
     : removed_(record.removed.begin(), record.removed.end()) {
     for (const auto& name : removed_) {
         if (const auto known = record.removed_acls.find(name); known != record.removed_acls.end()) {
@@ -46,12 +46,12 @@ Revocations::Revocations(const AppliedRecord& record, bool doubts)
     }
 }
 
-std::string Revocations::why_revoked(const std::string& path) const {
+std::string RevokedAccess::why_revoked(const std::string& path) const {
     return removed_.contains(path) ? kWasRevoked : doubt_;
 }
 
 // A hash cannot be read, but it can be compared with the ACL's other operations and patterns.
-std::vector<kafka::Acl> Revocations::revoked_near(const kafka::Acl& acl) const {
+std::vector<kafka::Acl> RevokedAccess::revoked_near(const kafka::Acl& acl) const {
     using enum kafka::AclPart;
     std::vector<kafka::Acl> found;
     for (const auto* const revoked : removed_acls_.overlapping(acl)) {
@@ -73,8 +73,8 @@ std::vector<kafka::Acl> Revocations::revoked_near(const kafka::Acl& acl) const {
     return found;
 }
 
-std::string Revocations::why_acl_returns(const kafka::Acl& acl, const guard::RightsChange& rights,
-                                         bool is_applied) const {
+std::string RevokedAccess::why_acl_returns(const kafka::Acl& acl, const guard::RightsChange& rights,
+                                           bool is_applied) const {
     if (removed_.contains(acl_path(acl))) {
         return rights.gains(acl) ? kWasRevoked : "";
     }
@@ -87,8 +87,8 @@ std::string Revocations::why_acl_returns(const kafka::Acl& acl, const guard::Rig
     return {};
 }
 
-std::vector<kafka::Acl> Revocations::mark(guard::AclChange& change,
-                                          const std::set<kafka::Acl>& applied) const {
+std::vector<kafka::Acl> RevokedAccess::mark(guard::AclChange& change,
+                                            const std::set<kafka::Acl>& applied) const {
     if (change.added.empty() || (removed_.empty() && doubt_.empty())) {
         return {};
     }

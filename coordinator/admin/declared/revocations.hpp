@@ -9,10 +9,10 @@
 
 namespace ballast {
 
-class Revocations {
+class RevokedAccess {
   public:
     // While `doubts` is set, any right may be one whose revocation the record lacks.
-    Revocations(const AppliedRecord& record, bool doubts);
+    RevokedAccess(const AppliedRecord& record, bool doubts);
 
     // Returns a phrase such as "was revoked through Ballast", or nothing for a first grant.
     std::string why_revoked(const std::string& path) const;

@@ -6,24 +6,68 @@
 #include <algorithm>
 #include <chrono>
 #include <map>
+#include <set>
 
 #include "common/base/bytes.hpp"
 #include "common/base/clock.hpp"
+#include "common/base/collect.hpp"
 #include "common/tls/node_files.hpp"
 #include "coordinator/admin/cluster_kafka.hpp"
+#include "coordinator/admin/users/revoked_users.hpp"
 #include "coordinator/credentials/client_config.hpp"
 #include "coordinator/guard/requests.hpp"
 #include "coordinator/pki/certificates.hpp"
+#include "coordinator/state/revocation_file.hpp"
 
 namespace ballast {
+namespace {
+
+boost::asio::awaitable<Result<std::vector<kafka::ScramUser>>> ask_scram_users(
+    kafka::Exchange& exchange, std::string request, kafka::CallLimit limit) {
+    CO_TRY_VOID(co_await exchange.negotiate(limit));
+    co_return co_await exchange.ask(kafka::ApiKey::describe_user_scram_credentials,
+                                    std::move(request), kafka::decode_describe_scram_users, limit);
+}
+
+Result<std::vector<kafka::ScramUser>> scram_users_of_any_broker(const AdminCluster& cluster,
+                                                                const std::string& request) {
+    const auto answers = scram_users_by_broker(cluster, request);
+    if (answers.empty()) {  // This waits longer, and has the error.
+        return ask_kafka(cluster, kafka::ApiKey::describe_user_scram_credentials, request,
+                         kafka::decode_describe_scram_users);
+    }
+    std::map<std::string, std::set<kafka::ScramMechanism>> merged;
+    for (const auto& [broker, users] : answers) {
+        for (const auto& user : users) {
+            merged[user.name].insert(user.mechanisms.begin(), user.mechanisms.end());
+        }
+    }
+    return to_vector(merged, [](const auto& user) {
+        return kafka::ScramUser{.name = user.first, .mechanisms = to_vector(user.second)};
+    });
+}
+
+}  // namespace
+
+std::map<std::string, std::vector<kafka::ScramUser>> scram_users_by_broker(
+    const AdminCluster& cluster, const std::string& request) {
+    AskedBrokers brokers(broker_agents(cluster), std::chrono::seconds{1});
+    const auto all = brokers.all();
+    auto answers = brokers.ask_each<std::vector<kafka::ScramUser>>(
+        all, [&](AskedBroker& one, kafka::CallLimit limit) {
+            return ask_scram_users(one.exchange, request, limit);
+        });
+    std::map<std::string, std::vector<kafka::ScramUser>> users;
+    for (std::size_t i = 0; i < all.size(); ++i) {
+        if (answers[i]) {
+            users[all[i]->agent.name] = *std::move(answers[i]);
+        }
+    }
+    return users;
+}
 
 Result<std::vector<kafka::ScramUser>> describe_scram_users(const AdminCluster& cluster) {
-    return ask_any_broker<std::vector<kafka::ScramUser>>(
-        broker_agents(cluster), [](kafka::Exchange& exchange, kafka::CallLimit limit) {
-            return exchange.ask(kafka::ApiKey::describe_user_scram_credentials,
-                                kafka::encode_describe_scram_users(),
-                                kafka::decode_describe_scram_users, limit);
-        });
+    return scram_users_of_any_broker(cluster, kafka::encode_describe_scram_users());
 }
 
 std::vector<std::string> stored_users(const ClusterFolder& folder) {
@@ -48,32 +92,41 @@ ClusterFolder folder_with_ca(const ClusterFolder& folder) {
 
 Result<std::vector<kafka::ScramMechanism>> ClusterIssuer::mechanisms(const std::string& user) {
     TRY(const auto all,
-        ask_kafka(cluster_, kafka::ApiKey::describe_user_scram_credentials,
-                  kafka::encode_describe_scram_user(user), kafka::decode_describe_scram_users));
+        scram_users_of_any_broker(cluster_, kafka::encode_describe_scram_user(user)));
     const auto found = std::ranges::find(all, user, &kafka::ScramUser::name);
     return found == all.end() ? std::vector<kafka::ScramMechanism>{} : found->mechanisms;
 }
 
 Result<void> ClusterIssuer::set_password(const std::string& user, kafka::ScramMechanism mechanism,
                                          std::string_view password) {
-    return alter(user, mechanism, password, true);
+    TRY_VOID(alter(user, mechanism, password, false));
+    await_brokers(user, mechanism, true);
+    return {};
 }
 
 Result<void> ClusterIssuer::delete_password(const std::string& user,
                                             kafka::ScramMechanism mechanism) {
-    return alter(user, mechanism, "", false);
+    TRY_VOID(alter(user, mechanism, random_hex(kGeneratedPasswordBytes), true));
+    TRY_VOID(alter(user, mechanism, "", true));
+    await_brokers(user, mechanism, false);
+    return {};
 }
 
 Result<tls::Credentials> ClusterIssuer::issue_certificate(const std::string& user) {
     TRY(const auto authority, load_authority(cluster_.folder));
-    return authority.issue({.name = user, .role = tls::Role::none});
+    const auto revoked_until = certificates_revoked_until(read_revocations(cluster_.folder), user);
+    return authority.issue({.name = user, .role = tls::Role::none, .begins_after = revoked_until});
+}
+
+bool ClusterIssuer::is_certificate_revoked(const std::string& user) {
+    return has_revoked_certificate(cluster_.folder, read_revocations(cluster_.folder), user);
 }
 
 Result<void> ClusterIssuer::alter(const std::string& user, kafka::ScramMechanism mechanism,
-                                  std::string_view password, bool exists_afterwards) {
+                                  std::string_view password, bool is_removal) {
     constexpr std::size_t kSaltBytes = 12;
     if (!approval_ || (*approval_)->user != user ||
-        ((*approval_)->kind == guard::UserChange::Kind::remove) == exists_afterwards) {
+        ((*approval_)->kind == guard::UserChange::Kind::remove) != is_removal) {
         return fail(ErrorKind::internal, "this change of user " + user + " has no approval",
                     "NOT_APPROVED");
     }
@@ -84,20 +137,28 @@ Result<void> ClusterIssuer::alter(const std::string& user, kafka::ScramMechanism
                                 kafka::decode_alter_scram_users, limit);
         });
     OPENSSL_cleanse(request.data(), request.size());
-    TRY_VOID(std::move(done));
-    // KRaft brokers learn of a change after the controller has confirmed it. The next command must
-    // see it, so wait for that; the change is made even if the broker stays behind.
+    return done;
+}
+
+// KRaft brokers learn of a change after the controller has confirmed it. The next command must see
+// it, so this waits for that; the change is made even if a broker stays behind.
+void ClusterIssuer::await_brokers(const std::string& user, kafka::ScramMechanism mechanism,
+                                  bool exists) {
     const SystemClock clock;
     const auto deadline = clock.steady() + std::chrono::seconds{5};
+    const auto differs = [&](const auto& answer) {
+        const auto& users = answer.second;
+        return (!users.empty() && std::ranges::count(users.front().mechanisms, mechanism) > 0) !=
+               exists;
+    };
     const auto is_behind = [&] {
-        const auto now = mechanisms(user);
-        return now && (std::ranges::find(*now, mechanism) != now->end()) != exists_afterwards;
+        return std::ranges::any_of(
+            scram_users_by_broker(cluster_, kafka::encode_describe_scram_user(user)), differs);
     };
     boost::asio::io_context io;
     while (is_behind() && clock.steady() < deadline) {
         boost::asio::steady_timer(io, std::chrono::milliseconds{50}).wait();
     }
-    return {};
 }
 
 std::string unfinished_change(const std::string& name, const UserFiles& files) {
@@ -119,6 +180,7 @@ Result<Json::Value> list_users(const AdminCluster& cluster) {
     const auto directory = users_folder(cluster.folder);
     ClusterIssuer issuer(cluster);
     const UserAccounts accounts(directory, {}, issuer);
+    const auto revoked = read_revocations(cluster.folder);
     Json::Value out;
     out["users"] = Json::Value(Json::arrayValue);
     out["warnings"] = Json::Value(Json::arrayValue);
@@ -135,6 +197,9 @@ Result<Json::Value> list_users(const AdminCluster& cluster) {
         out["users"].append(std::move(entry));
         if (files.pending_password) {
             out["warnings"].append(unfinished_change(name, files));
+        }
+        if (has_revoked_certificate(cluster.folder, revoked, name)) {
+            out["warnings"].append(revoked_certificate_warning(name));
         }
     }
     return out;

@@ -4,6 +4,7 @@
 #include <json/value.h>
 
 #include <filesystem>
+#include <map>
 #include <string>
 
 #include "coordinator/admin/admin_cluster.hpp"
@@ -15,7 +16,12 @@ namespace ballast {
 // The names of the user directories in `folder`, sorted.
 std::vector<std::string> stored_users(const ClusterFolder& folder);
 
-// The users that have a password in Kafka. Errors: as ask_any_broker().
+// The answers to a DescribeUserScramCredentials request, by the brokers that give one promptly.
+std::map<std::string, std::vector<kafka::ScramUser>> scram_users_by_broker(
+    const AdminCluster& cluster, const std::string& request);
+
+// The users that have a password on any broker, because a single one may have lost them.
+// Errors: as ask_any_broker().
 Result<std::vector<kafka::ScramUser>> describe_scram_users(const AdminCluster& cluster);
 
 // The directory whose pki/ca.crt the cluster trusts. Until the CA key is imported, a coordinator on
@@ -33,8 +39,11 @@ class ClusterIssuer : public CredentialIssuer {
     Result<std::vector<kafka::ScramMechanism>> mechanisms(const std::string& user) override;
     Result<void> set_password(const std::string& user, kafka::ScramMechanism mechanism,
                               std::string_view password) override;
+    // A controller that has lost the credential would crash on its deletion, and at each start
+    // after it. So this first gives every node a credential whose password nobody knows.
     Result<void> delete_password(const std::string& user, kafka::ScramMechanism mechanism) override;
     Result<tls::Credentials> issue_certificate(const std::string& user) override;
+    bool is_certificate_revoked(const std::string& user) override;
     Result<void> save() override { return cluster_.save_secrets(); }
 
   private:
@@ -42,7 +51,8 @@ class ClusterIssuer : public CredentialIssuer {
     std::optional<guard::Approved<guard::UserChange>> approval_;
 
     Result<void> alter(const std::string& user, kafka::ScramMechanism mechanism,
-                       std::string_view password, bool exists_afterwards);
+                       std::string_view password, bool is_removal);
+    void await_brokers(const std::string& user, kafka::ScramMechanism mechanism, bool exists);
 };
 
 // The warning for a user that has a pending password.

@@ -1,18 +1,15 @@
-// `ballast user` and `ballast client-config`: who may log in, and what it takes.
+// `ballast user`: who may log in.
 #include <fmt/format.h>
 #include <json/value.h>
 
 #include <algorithm>
-#include <functional>
-#include <map>
 
 #include "common/base/files.hpp"
+#include "common/base/json.hpp"
 #include "common/base/shell_word.hpp"
 #include "common/base/text.hpp"
-#include "coordinator/admin/users/client_settings.hpp"
 #include "coordinator/admin/users/user_directory.hpp"
 #include "coordinator/cli/client/admin_call.hpp"
-#include "coordinator/cli/client/coordinator_absence.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/config/confirm_change.hpp"
 #include "coordinator/cli/frame/command.hpp"
@@ -20,6 +17,7 @@
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
+#include "coordinator/cli/security/client_config_command.hpp"
 #include "coordinator/cli/security/user_copies.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
 #include "coordinator/state/cluster_index.hpp"
@@ -28,13 +26,45 @@
 namespace ballast::cli {
 namespace {
 
-// `verb` is the result's member: created or rotated.
-Result<std::string> issue_user_credentials(const char* path, const char* verb,
-                                           const std::string& name, const ClusterChoice& choice,
-                                           Terminal& terminal) {
+// The change is made either way, so its text is printed first.
+Result<int> report_user_change(const Json::Value& answer, bool revokes, Terminal& terminal) {
+    terminal.write(answer["message"].asString() + "\n");
+    if (!revokes) {
+        return kExitDone;
+    }
+    std::vector<std::string> left;
+    for (const auto& line : answer["not_enforced"]) {
+        left.push_back(line.asString());
+    }
+    if (!answer.isMember("not_enforced")) {
+        left.emplace_back(
+            "this coordinator is too old to revoke certificates and to close connections; see "
+            "`ballast update`");
+    }
+    terminal.result()["not_enforced"] = text_array(left);
+    if (left.empty()) {
+        return kExitDone;
+    }
+    return fail(ErrorKind::refused,
+                "the earlier credentials are not refused everywhere yet: " + join(left, "; "),
+                "REVOCATION_NOT_ENFORCED");
+}
+
+// `verb` is the result's member: created or rotated. `members` has the request's member for each
+// flag, which is sent only if it is given.
+Result<int> issue_user_credentials(const char* path, const char* verb,
+                                   const std::map<std::string, std::string>& members,
+                                   const Reader& read, const ClusterChoice& choice,
+                                   Terminal& terminal) {
     TRY(const auto folder, find_cluster(choice.name, choice.dir));
+    const std::string name = read.argument();
     Json::Value body;
     body["name"] = name;
+    for (const auto& [option, member] : members) {
+        if (read.flag(option.c_str())) {
+            body[member] = true;
+        }
+    }
     TRY(const auto answer, call_admin(choice, {.method = "POST", .path = path, .body = body}));
     print_each_warning(terminal, answer["warnings"]);
     const auto& files = answer["files"];
@@ -53,14 +83,17 @@ Result<std::string> issue_user_credentials(const char* path, const char* verb,
                                     copied.error().message, shell_word(name)));
         }
     }
-    return answer["message"].asString() + "\n";
+    return report_user_change(answer, body.isMember("revoke"), terminal);
 }
 
-Result<std::string> delete_user(const std::string& name, const ClusterChoice& choice,
-                                Terminal& terminal) {
+Result<int> delete_user(const std::string& name, bool keeps_acls, const ClusterChoice& choice,
+                        Terminal& terminal) {
     TRY(const auto folder, find_cluster(choice.name, choice.dir));
-    TRY(const auto answer,
-        call_admin(choice, {.method = "DELETE", .path = "/v1/users", .query = {{"name", name}}}));
+    AdminCall call{.method = "DELETE", .path = "/v1/users", .query = {{"name", name}}};
+    if (keeps_acls) {
+        call.query["keep_acls"] = "true";
+    }
+    TRY(const auto answer, call_admin(choice, call));
     print_each_warning(terminal, answer["warnings"]);
     terminal.result()["user"] = name;
     terminal.result()["deleted"] = true;
@@ -74,26 +107,7 @@ Result<std::string> delete_user(const std::string& name, const ClusterChoice& ch
                 error.value()));
         }
     }
-    return answer["message"].asString() + "\n";
-}
-
-// Calls a route that reads credentials. If the coordinator is absent, `handler` answers from this
-// host's files, with a warning.
-Result<Json::Value> read_about_users(
-    const ClusterChoice& choice, const ClusterFolder& folder, const AdminCall& call,
-    const std::function<Result<Json::Value>(const AdminCluster&)>& handler) {
-    auto answer = call_admin(choice, call);
-    if (answer || !runs_elsewhere(folder) || !coordinator_absence(folder)) {
-        return answer;
-    }
-    TRY(const auto cluster, direct_cluster(choice));
-    auto local = handler(cluster);
-    if (!local) {
-        return answer;
-    }
-    (*local)["warnings"].append("this output is based on the files on this host: " +
-                                answer.error().message);
-    return local;
+    return report_user_change(answer, true, terminal);
 }
 
 void print_user_warnings(const Json::Value& warnings, Terminal& terminal) {
@@ -116,52 +130,6 @@ std::string users_page(const Json::Value& answer, const Terminal& terminal) {
     return table.render(terminal);
 }
 
-Result<std::string> fetch_client_config(const ClientConfigOptions& options,
-                                        const ClusterChoice& choice, Terminal& terminal) {
-    TRY(const auto folder, find_cluster(choice.name, choice.dir));
-    std::map<std::string, std::string> query{{"user", options.user},
-                                             {"listener", options.listener},
-                                             {"mechanism", options.mechanism},
-                                             {"format", options.format},
-                                             {"with_password", options.with_password ? "true" : ""},
-                                             {"with_files", is_on_machines(folder) ? "true" : ""},
-                                             {"directory", folder.root.string()}};
-    std::erase_if(query, [](const auto& parameter) { return parameter.second.empty(); });
-    TRY(const auto answer,
-        read_about_users(
-            choice, folder, {.path = "/v1/client-config", .query = query},
-            [&](const AdminCluster& cluster) { return client_settings(cluster, options); }));
-    TRY_VOID(write_user_copy(folder, options.user, answer["files"], terminal));
-    if (answer.isMember("ca_certificate")) {
-        TRY_VOID(update_file_durably(folder.ca_certificate(), answer["ca_certificate"].asString(),
-                                     kPrivateFile));
-    }
-    print_user_warnings(answer["warnings"], terminal);
-    if (answer["password_hidden"].asBool()) {
-        terminal.write_error(
-            "note: *** stands for the password; add --with-password to include it\n");
-    }
-    // On a terminal the comment in the output is enough.
-    if (const auto note = answer["note"].asString();
-        !note.empty() && (!terminal.is_tty() || options.format == "librdkafka")) {
-        terminal.write_error(fmt::format("note: {}\n", note));
-    }
-    if (terminal.collects_result()) {
-        // Returning the text would copy the password to standard error.
-        terminal.result() = answer["config"];
-        return std::string();
-    }
-    return answer["config"]["text"].asString();
-}
-
-int report(Terminal& terminal, const Result<std::string>& done) {
-    if (!done) {
-        return report_error(terminal, done.error());
-    }
-    terminal.write(*done);
-    return kExitDone;
-}
-
 Result<int> run_user_list(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     TRY(const auto folder, find_cluster(choice.name, choice.dir));
     TRY(auto answer, read_about_users(choice, folder, {.path = "/v1/users"}, list_users));
@@ -172,32 +140,25 @@ Result<int> run_user_list(const Reader& read, const ClusterChoice& choice, Termi
     return kExitDone;
 }
 
-int run_user_create(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    return report(terminal, issue_user_credentials("/v1/users", "created", read.argument(), choice,
-                                                   terminal));
+Result<int> run_user_create(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    return issue_user_credentials("/v1/users", "created",
+                                  {{"allow-less-security", "accept_less_security"}}, read, choice,
+                                  terminal);
 }
 
-int run_user_rotate(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    return report(terminal, issue_user_credentials("/v1/users/rotate", "rotated", read.argument(),
-                                                   choice, terminal));
+Result<int> run_user_rotate(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    return issue_user_credentials("/v1/users/rotate", "rotated",
+                                  {{"revoke", "revoke"}, {"certificate-only", "certificate_only"}},
+                                  read, choice, terminal);
 }
 
 Result<int> run_user_delete(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const bool keeps_acls = read.flag("keep-acls");
     TRY_VOID(confirm_irreversible(
-        fmt::format("This deletes the credentials of {}, and its clients cannot log in again.",
-                    read.argument()),
+        fmt::format("This revokes the credentials of {}{}, and disconnects its clients.",
+                    read.argument(), keeps_acls ? "" : ", removes its allow ACLs and quotas"),
         read.flag("yes"), terminal));
-    return report(terminal, delete_user(read.argument(), choice, terminal));
-}
-
-int run_client_config(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto& words = read.all_arguments();
-    const ClientConfigOptions options{.user = words.empty() ? "" : words.front(),
-                                      .listener = read.text("listener").value_or(""),
-                                      .mechanism = read.text("mechanism").value_or(""),
-                                      .format = read.text("format").value_or("java"),
-                                      .with_password = read.flag("with-password")};
-    return report(terminal, fetch_client_config(options, choice, terminal));
+    return delete_user(read.argument(), keeps_acls, choice, terminal);
 }
 
 ArgumentSpec one_user() {
@@ -217,7 +178,7 @@ CommandSpec user_list_spec() {
 CommandSpec user_create_spec() {
     return {
         .path = "user create",
-        .run = run_user_create,
+        .run = reporting<run_user_create>,
         .summary = "Create a user with SCRAM or mTLS credentials",
         .text =
             "The user gets the credentials that the listeners require: a certificate signed by the "
@@ -226,96 +187,72 @@ CommandSpec user_create_spec() {
             "the client settings that use them.\nA user that Kafka already has keeps its password, "
             "whoever created it. If the command is interrupted, run it again.",
         .arguments = {one_user()},
-        .options = {result_output()},
+        .options = {{.name = "allow-less-security",
+                     .value = flag(),
+                     .help = "Create a deleted user again although its name is still a super user"},
+                    result_output()},
         .examples = {{"ballast user create billing", "Create the user billing"}},
         .exit_codes = {{0, "the user was created"},
                        {1, "its files could not be copied to this host"},
                        {3, "no broker responded, or the coordinator is unreachable"},
                        {4,
-                        "the user exists, the name is reserved, no listener uses mTLS or SCRAM, or "
+                        "the user exists, the name is reserved or a deleted super user's, no "
+                        "listener uses mTLS or SCRAM, or "
                         "`ballast secrets import` must run first"}}};
 }
 
 CommandSpec user_rotate_spec() {
     return {
         .path = "user rotate",
-        .run = run_user_rotate,
+        .run = reporting<run_user_rotate>,
         .summary = "Issue a new password and certificate for a user",
         .text =
-            "The old password stops working immediately, but existing connections stay open. The "
-            "old certificate remains valid until it expires.\nThe command also works for a user "
-            "that was created with another tool. If the command is interrupted, run it again.",
+            "The old password stops working immediately. Open connections keep working, and "
+            "earlier certificates stay valid until they expire, unless you pass --revoke.\nThe "
+            "command also works for a declared user, and for one that was created with another "
+            "tool. If the command is interrupted, run it again.",
         .arguments = {one_user()},
-        .options = {result_output()},
-        .examples = {{"ballast user rotate billing", "Replace the credentials of billing"}},
+        .options = {{.name = "revoke",
+                     .value = flag(),
+                     .help =
+                         "Also revoke the earlier certificates, and close the user's connections"},
+                    {.name = "certificate-only", .value = flag(), .help = "Keep the password"},
+                    result_output()},
+        .examples = {{"ballast user rotate billing", "Replace the credentials of billing"},
+                     {"ballast user rotate billing --revoke",
+                      "Replace credentials that have leaked"}},
         .exit_codes = {
             {0, "the credentials were replaced"},
             {1, "the user does not exist, or its files could not be copied to this host"},
             {3, "no broker responded, or the coordinator is unreachable"},
             {4,
-             "the name is reserved, no listener uses mTLS or SCRAM, or `ballast secrets "
-             "import` must run first"}}};
+             "the name is reserved, no listener uses mTLS or SCRAM, or `ballast secrets import` "
+             "must run first; or the credentials are new, but a broker does not enforce --revoke "
+             "yet"}}};
 }
 
 CommandSpec user_delete_spec() {
-    return {
-        .path = "user delete",
-        .run = reporting<run_user_delete>,
-        .summary = "Delete a user and its credentials",
-        .text =
-            "The command deletes the user's SCRAM credentials from Kafka and its files from the "
-            "coordinator and this host. A certificate cannot be revoked, so also keep a deny ACL "
-            "for the user until it expires.",
-        .arguments = {one_user()},
-        .options = {result_output()},
-        .confirms = kDoNotAsk,
-        .examples = {{"ballast user delete billing", "Delete the user billing"}},
-        .exit_codes = {
-            {0, "the user was deleted"},
-            {1, "the user does not exist, or its files on this host could not be removed"},
-            {3, "no broker responded, or the coordinator is unreachable"},
-            {4,
-             "it was not confirmed, Kafka rejected it, or `ballast secrets import` must "
-             "run first"}}};
-}
-
-CommandSpec client_config_spec() {
-    return {
-        .path = "client-config",
-        .run = run_client_config,
-        .summary = "Print the client settings for a listener",
-        .text =
-            "The output is ready to use as a client configuration. The truststore, keystore "
-            "and other files that it refers to are on this host. For a cluster on several hosts, "
-            "the command copies them from the coordinator.",
-        .arguments = {{.value = value(ValueKind::text, "USER"),
-                       .help = "User from `ballast user create`, or the name in your Kerberos "
-                               "realm, OAuth provider or CA",
-                       .required = false}},
-        .options =
-            {{.name = "listener",
-              .value = value(ValueKind::text, "NAME"),
-              .help = "Listener name (default: the first with authentication, then the "
-                      "first with TLS, then the plaintext listener on port 9092)"},
-             {.name = "mechanism",
-              .value = value(ValueKind::text, "NAME"),
-              .help = "One of the listener's SASL mechanisms, such as plain (default: its first)"},
-             {.name = "format",
-              .value = choice("FORMAT", {"java", "librdkafka", "kcat", "python"}),
-              .help = "Client type: java (the default), kcat, python for "
-                      "confluent_kafka, or librdkafka for any client built on it"},
-             {.name = "with-password",
-              .value = flag(),
-              .help = "Include the SCRAM password instead of a placeholder"},
-             result_output()},
-        .examples = {{"ballast client-config billing --with-password >client.properties",
-                      "Write a properties file for a Java client"}},
-        .exit_codes = {
-            {0, "the result was printed"},
-            {1,
-             "the user or listener does not exist, or the coordinator does not have the user's "
-             "credentials"},
-            {3, "the coordinator is unreachable, and this host has no copy of the credentials"}}};
+    return {.path = "user delete",
+            .run = reporting<run_user_delete>,
+            .summary = "Delete a user and end its access",
+            .text =
+                "The command deletes the user's password, revokes all its certificates, closes its "
+                "connections, and removes its allow ACLs and quotas. It waits until every running "
+                "broker refuses the user. If the command is interrupted, run it again.",
+            .arguments = {one_user()},
+            .options = {{.name = "keep-acls",
+                         .value = flag(),
+                         .help = "Keep the ACLs and quotas, for a new user of the same name"},
+                        result_output()},
+            .confirms = kDoNotAsk,
+            .examples = {{"ballast user delete billing", "Delete the user billing"}},
+            .exit_codes = {
+                {0, "the user was deleted, and every running broker refuses it"},
+                {1, "the user does not exist, or its files on this host could not be removed"},
+                {3, "no broker responded, or the coordinator is unreachable"},
+                {4,
+                 "it was not confirmed, the user is declared, or Kafka rejected it; or the user "
+                 "was deleted, but a broker does not enforce that yet"}}};
 }
 
 }  // namespace

@@ -7,6 +7,8 @@
 #include <cstdlib>
 #include <functional>
 #include <map>
+#include <set>
+#include <utility>
 
 #include "common/base/text.hpp"
 
@@ -21,7 +23,7 @@ class FailingUserWorld : public CredentialIssuer, public FileCalls {
     std::map<std::string, std::map<ScramMechanism, std::string>> passwords;
     int fails_at = -1;  // never
     int steps = 0;
-    bool controller_knows_users = true;
+    std::set<std::string> revoked;
     std::function<Result<void>()> on_save = [] { return Result<void>{}; };
 
     Result<std::vector<ScramMechanism>> mechanisms(const std::string& user) override {
@@ -37,14 +39,11 @@ class FailingUserWorld : public CredentialIssuer, public FileCalls {
                               std::string_view password) override {
         TRY_VOID(step());
         passwords[user][mechanism] = password;
-        controller_knows_users = true;
         return step();
     }
     Result<void> delete_password(const std::string& user, ScramMechanism mechanism) override {
         TRY_VOID(step());
-        if (controller_knows_users) {
-            passwords[user].erase(mechanism);
-        }
+        passwords[user].erase(mechanism);
         return step();
     }
     Result<tls::Credentials> issue_certificate(const std::string& /*user*/) override {
@@ -54,6 +53,7 @@ class FailingUserWorld : public CredentialIssuer, public FileCalls {
         made.key = "key " + std::to_string(issued_);
         return made;
     }
+    bool is_certificate_revoked(const std::string& user) override { return revoked.contains(user); }
     Result<void> save() override {
         TRY_VOID(step());
         return on_save();
@@ -63,13 +63,13 @@ class FailingUserWorld : public CredentialIssuer, public FileCalls {
     }
     int fsync(int /*fd*/) override { return step() ? 0 : (errno = EIO, -1); }
 
-  private:
-    int issued_ = 0;
-
     Result<void> step() {
         return fails_at >= 0 && steps++ >= fails_at ? fail(ErrorKind::unreachable, "no answer")
                                                     : Result<void>{};
     }
+
+  private:
+    int issued_ = 0;
 };
 
 class UserAccountChanges : public testing::Test {
@@ -211,27 +211,64 @@ TEST_F(UserAccountChanges, AnInterruptedRotateLosesNoPassword) {
 }
 
 TEST_F(UserAccountChanges, AnInterruptedDeleteIsFinishedByTheNext) {
+    std::set<std::string> done;
+    const auto step_named = [&](const char* name) {
+        return [&, name]() -> Result<void> {
+            TRY_VOID(world_.step());
+            done.insert(name);
+            return world_.step();
+        };
+    };
+    const RemovalSteps steps{.revoke = step_named("revoke"), .remove_rights = step_named("rights")};
     int step = 0;
-    for (; accounts_.create("ann") && interrupt(step, [&] { return accounts_.remove("ann"); });
+    for (;
+         accounts_.create("ann") && interrupt(step, [&] { return accounts_.remove("ann", steps); });
          ++step) {
-        ASSERT_TRUE(accounts_.remove("ann")) << step;
+        ASSERT_TRUE(accounts_.remove("ann", steps)) << step;
+        EXPECT_THAT(std::exchange(done, {}), testing::ElementsAre("revoke", "rights"));
         EXPECT_TRUE(world_.passwords["ann"].empty());
         EXPECT_FALSE(accounts_.files("ann").folder);
     }
-    EXPECT_EQ(step, 7);
+    EXPECT_EQ(step, 10);
 }
 
-// Such a controller answers that there is no such user, and the brokers keep the password.
-TEST_F(UserAccountChanges, DeleteFailsIfTheControllerHasLostTheUser) {
+TEST_F(UserAccountChanges, ThePasswordAndTheRightsGoEvenIfTheRevocationCannotBeStored) {
     ASSERT_TRUE(accounts_.create("ann"));
-    world_.controller_knows_users = false;
-    const auto removed = accounts_.remove("ann");
+    bool has_rights = true;
+    const auto removed = accounts_.remove(
+        "ann", {.revoke = []() -> Result<void> { return fail(ErrorKind::io, "the disk is full"); },
+                .remove_rights =
+                    [&] {
+                        has_rights = false;
+                        return Result<void>();
+                    }});
     ASSERT_FALSE(removed);
-    EXPECT_THAT(removed.error().message, testing::HasSubstr("`ballast user rotate ann`"));
-    expect_whole("ann");
-    ASSERT_TRUE(accounts_.rotate("ann"));
-    EXPECT_TRUE(accounts_.remove("ann"));
+    EXPECT_THAT(removed.error().message, testing::HasSubstr("`ballast user delete ann` again"));
     EXPECT_TRUE(world_.passwords["ann"].empty());
+    EXPECT_FALSE(has_rights);
+    EXPECT_TRUE(accounts_.files("ann").folder);
+}
+
+TEST_F(UserAccountChanges, OnlyAKnownNameIsRevoked) {
+    int revocations = 0;
+    RemovalSteps steps{.revoke = [&] {
+        ++revocations;
+        return Result<void>();
+    }};
+    EXPECT_FALSE(accounts_.remove("ann", steps));
+    EXPECT_FALSE(accounts_.rotate("ann", steps.revoke));
+    EXPECT_EQ(revocations, 0);
+    steps.exists_elsewhere = true;
+    EXPECT_TRUE(accounts_.remove("ann", steps));
+    EXPECT_EQ(revocations, 1);
+}
+
+TEST_F(UserAccountChanges, CreateReplacesARevokedCertificateThatARestoreBroughtBack) {
+    UserAccounts only_mtls(folder_, {.certificate = true}, world_);
+    ASSERT_TRUE(only_mtls.create("ann"));
+    world_.revoked.insert("ann");
+    ASSERT_TRUE(only_mtls.create("ann"));
+    EXPECT_EQ(read_file(folder_ / "ann" / kUserCertificate).value(), "certificate 2");
 }
 
 // Only what was saved survives, as when the coordinator's pod is replaced.

@@ -263,6 +263,18 @@ TEST_F(DeclaredObjects, AnAclIsRevokedWithItsLineButNotWithItsUser) {
     EXPECT_THAT(declare("users: [{name: u, delete: true}]"), IsEmpty()) << "the mark is used";
 }
 
+TEST_F(DeclaredObjects, ADeletedUserLosesItsUndeclaredAclsTooAndOpensNothing) {
+    declare(reader_of("x"));
+    kafka_.configuration.authorization.allow_everyone = true;
+    kafka_.acls->insert(sim::read_acl("u", "by-hand"));
+    declare("users: [{name: u, delete: true}]");
+    EXPECT_THAT(report_.refused, IsEmpty());
+    EXPECT_THAT(*kafka_.acls, ElementsAre(sim::read_acl("ballast-agent", "by-hand"),
+                                          sim::read_acl("ballast-agent", "x")));
+    EXPECT_THAT(pass(), IsEmpty());
+    EXPECT_THAT(report_.drift, IsEmpty());
+}
+
 TEST_F(DeclaredObjects, AnUnchangedFileWritesNothing) {
     declare(reader_of("x"));
     declare(reader_of("x"));

@@ -5,6 +5,7 @@
 
 #include "common/base/json.hpp"
 #include "coordinator/admin/admin_route.hpp"
+#include "coordinator/admin/users/revoked_users.hpp"
 #include "coordinator/admin/users/user_directory.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 
@@ -105,6 +106,43 @@ TEST_F(UserRoutes, CertificateUsersNeedTheImportedKey) {
     ASSERT_TRUE(whole);
     EXPECT_EQ(whole->body["files"]["client.pem"].asString(), stored("users/ann/client.pem"));
     EXPECT_EQ(whole->body["ca_certificate"].asString(), ca_.certificate);
+}
+
+TEST_F(UserRoutes, AKafkaClientGetsOnlyTheCurrentInterBrokerPassword) {
+    ASSERT_TRUE(make_folders(cluster_.folder.pki()));
+    ASSERT_TRUE(write_file_durably(cluster_.folder.ca_key(), ca_.key));
+    ASSERT_TRUE(write_file_durably(cluster_.folder.pki() / "replication.password",
+                                   "now\nfirst earlier\nserial 3\n"));
+    const auto answer = call("exportSecrets", {}, {{"inter_broker_only", "true"}});
+    ASSERT_TRUE(answer) << answer.error().message;
+    EXPECT_EQ(to_json(answer->body), R"({"files":{"pki/replication.password":"bm93"}})");
+}
+
+TEST_F(UserRoutes, APlainRotationSaysWhatStaysValid) {
+    EXPECT_THAT(results_of(member("ca_key", ca_.key)), ElementsAre("imported"));
+    ASSERT_TRUE(call("createUser", member("name", "ann")));
+    EXPECT_THAT(
+        call("rotateUser", member("name", "ann"))->body["message"].asString(),
+        HasSubstr("connections keep working, and its earlier certificates stay valid until"));
+
+    ASSERT_TRUE(revoke_user(cluster_, cluster_.document().value(), "ann"));
+    EXPECT_THAT(call("getClientConfig", {}, {{"user", "ann"}}).error().message,
+                HasSubstr("is revoked"));
+    ASSERT_TRUE(call("rotateUser", member("name", "ann")));
+    EXPECT_TRUE(call("getClientConfig", {}, {{"user", "ann"}}));
+}
+
+TEST_F(UserRoutes, ANewUserInheritsTheRightsOfASuperUserOnlyWithAConsent) {
+    EXPECT_THAT(results_of(member("ca_key", ca_.key)), ElementsAre("imported"));
+    auto document = cluster_.document().value();
+    document.authorization.super_users = {"ann"};
+    cluster_.document = [document] { return Result<document::Document>(document); };
+    ASSERT_TRUE(revoke_user(cluster_, document, "ann"));
+    auto body = member("name", "ann");
+    EXPECT_THAT(call("createUser", body).error().message, HasSubstr("super user"));
+    EXPECT_TRUE(stored_users(cluster_.folder).empty());
+    body["accept_less_security"] = true;
+    EXPECT_TRUE(call("createUser", body));
 }
 
 TEST_F(UserRoutes, ImportCanBeRehearsedAndRepeated) {

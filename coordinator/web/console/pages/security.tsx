@@ -26,9 +26,12 @@ function expiry(at: string): Content {
 const deleteUser = (name: string): Change => ({
   label: "Delete user",
   preview: () => ({
-    summary: `This deletes the user ${name} and its credentials.`,
+    summary: `This deletes the user ${name} with its allow ACLs and quotas, and disconnects its clients.`,
     mustType: name,
-    run: async () => ({ warnings: [(await remove<{ message: string }>("/v1/users", { name })).message] }),
+    run: async () => {
+      const done = await remove<{ message: string; warnings: string[]; not_enforced: string[] }>("/v1/users", { name });
+      return { warnings: [done.message, ...done.not_enforced, ...done.warnings] };
+    },
   }),
 });
 

@@ -1,0 +1,106 @@
+#include "coordinator/admin/users/revoked_users.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "common/document/listeners.hpp"
+#include "common/tls/authority.hpp"
+#include "common/tls/lifetimes.hpp"
+#include "coordinator/credentials/user_accounts.hpp"
+#include "coordinator/plan/super_users.hpp"
+#include "coordinator/state/revocation_file.hpp"
+
+namespace ballast {
+namespace {
+
+std::string stored_user_certificate(const ClusterFolder& folder, const std::string& user) {
+    return is_plain_user_name(user)
+               ? read_file(users_folder(folder) / user / kUserCertificate).value_or("")
+               : "";
+}
+
+}  // namespace
+
+Result<Revocations> absorb_revocations(const AdminCluster& cluster, const Revocations& of_nodes,
+                                       bool drops_expired) {
+    TRY(const auto lock, lock_state(cluster.folder));
+    const auto before = read_revocations(cluster.folder);
+    auto list = before;
+    merge_revocations(list, of_nodes);
+    if (drops_expired) {
+        drop_expired_revocations(list, SystemClock().wall());
+    }
+    // Both calls skip what has not changed, and finish what an earlier failure has left.
+    if (!list.empty() || !before.empty()) {
+        TRY_VOID(write_revocations(cluster.folder, list));
+        TRY_VOID(cluster.save_secrets());
+    }
+    return list;
+}
+
+bool accepts_foreign_certificates(const document::Document& document) {
+    return !document.security.certificates.empty() && any_listener_accepts(document.kafka, "mtls");
+}
+
+std::chrono::sys_seconds certificates_revoked_until(const Revocations& list,
+                                                    std::string_view user) {
+    const auto entry = list.find(user);
+    return entry == list.end() ? std::chrono::sys_seconds{} : entry->second.certificates_until;
+}
+
+Result<void> revoke_in(Revocations& list, const document::Document& document,
+                       const std::string& user, std::string_view certificate, WallTime now) {
+    using std::chrono::floor;
+    using std::chrono::seconds;
+    constexpr std::chrono::days kPasswordEntryLasts{30};
+    const auto second = floor<seconds>(now);
+    // The entry of a super user also makes `user create` ask.
+    const auto expiry = [&](seconds needed) {
+        return coordinator::super_users_of(document).contains("User:" + user) ? kRevokedForGood
+                                                                              : second + needed;
+    };
+    if (accepts_foreign_certificates(document)) {
+        return add_revocation(list, user, now, second, kRevokedForGood);
+    }
+    const auto earlier = certificates_revoked_until(list, user);
+    if (certificate.empty() && earlier == std::chrono::sys_seconds{} &&
+        !any_listener_accepts(document.kafka, "mtls")) {
+        return add_revocation(list, user, now, {}, expiry(kPasswordEntryLasts));
+    }
+    // Certificates are backdated by the slack. One half of it covers an earlier coordinator whose
+    // clock was ahead, and the other half is left for the user's next certificate.
+    auto until = std::max(second - tls::kClockSlack / 2, earlier + seconds{1});
+    if (const auto stored = tls::validity(certificate)) {
+        until = std::max(until, floor<seconds>(stored->from));
+    }
+    return add_revocation(list, user, now, until,
+                          expiry(tls::kUsualLifetime + std::chrono::days{1}));
+}
+
+Result<void> revoke_user(const AdminCluster& cluster, const document::Document& document,
+                         const std::string& user, FileCalls& calls) {
+    auto list = read_revocations(cluster.folder);
+    TRY_VOID(revoke_in(list, document, user, stored_user_certificate(cluster.folder, user),
+                       SystemClock().wall()));
+    TRY_VOID(write_revocations(cluster.folder, list, calls));
+    return cluster.save_secrets();
+}
+
+bool has_revoked_certificate(const ClusterFolder& folder, const Revocations& list,
+                             const std::string& user) {
+    if (!list.contains(user)) {
+        return false;
+    }
+    const auto stored = tls::validity(stored_user_certificate(folder, user));
+    return stored && stored->from <= certificates_revoked_until(list, user);
+}
+
+std::string revoked_certificate_warning(const std::string& user) {
+    return fmt::format(
+        "the stored certificate of {0} is revoked, so brokers refuse it; run `ballast user rotate "
+        "{0}` for a new one, or `ballast user delete {0}`",
+        user);
+}
+
+}  // namespace ballast

@@ -1,0 +1,42 @@
+// Changes and consults the coordinator's list of revoked users. All calls block.
+#pragma once
+
+#include <chrono>
+#include <string>
+#include <string_view>
+
+#include "common/base/clock.hpp"
+#include "common/base/files.hpp"
+#include "common/base/result.hpp"
+#include "common/cluster/revocations.hpp"
+#include "common/document/document.hpp"
+#include "coordinator/admin/admin_cluster.hpp"
+
+namespace ballast {
+
+// Adds what the nodes hold to the stored list, and returns the whole. It takes lock_state().
+// Errors: io, and those of save_secrets().
+Result<Revocations> absorb_revocations(const AdminCluster& cluster, const Revocations& of_nodes,
+                                       bool drops_expired = false);
+
+// Whether another CA issues the certificates that an mTLS listener accepts.
+bool accepts_foreign_certificates(const document::Document& document);
+
+// Revokes every credential that the user has had until `now`. `certificate` is its stored one, or
+// empty. Pure. Errors: as add_revocation().
+Result<void> revoke_in(Revocations& list, const document::Document& document,
+                       const std::string& user, std::string_view certificate, WallTime now);
+
+// The same in the stored list. The caller holds lock_state(). Errors: also io, and those of
+// save_secrets().
+Result<void> revoke_user(const AdminCluster& cluster, const document::Document& document,
+                         const std::string& user, FileCalls& calls = system_files());
+
+// Brokers refuse the user's certificates whose validity begins at or before this time.
+std::chrono::sys_seconds certificates_revoked_until(const Revocations& list, std::string_view user);
+// Whether brokers refuse the certificate that is stored for the user, as after a restore.
+bool has_revoked_certificate(const ClusterFolder& folder, const Revocations& list,
+                             const std::string& user);
+std::string revoked_certificate_warning(const std::string& user);
+
+}  // namespace ballast

@@ -1,0 +1,194 @@
+#include "coordinator/admin/users/user_changes.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <functional>
+#include <string>
+#include <utility>
+
+#include "common/base/json.hpp"
+#include "common/base/plural.hpp"
+#include "common/base/text.hpp"
+#include "coordinator/admin/declared/declared_users.hpp"
+#include "coordinator/admin/declared/folder_store.hpp"
+#include "coordinator/admin/declared/overrides.hpp"
+#include "coordinator/admin/guarded_request.hpp"
+#include "coordinator/admin/users/revoked_users.hpp"
+#include "coordinator/admin/users/user_directory.hpp"
+#include "coordinator/admin/users/user_removal.hpp"
+#include "coordinator/guard/acl_words.hpp"
+#include "coordinator/plan/super_users.hpp"
+#include "coordinator/state/revocation_file.hpp"
+
+namespace ballast {
+namespace {
+
+using UserChangeKind = guard::UserChange::Kind;
+
+struct UserCommand {
+    guard::UserChange change;
+    RequiredCredentials required = {};
+    std::function<Result<std::string>(UserAccounts&)> make;
+    bool keeps_password = false;
+};
+
+Overrides user_overrides(const AdminCluster& cluster, UserChangeKind kind) {
+    return Overrides(
+        open_used_declarations(cluster, StoreUse::changes, kind == UserChangeKind::remove));
+}
+
+// The locks end with this call, so that no other command waits for the brokers' proof.
+Result<AdminAnswer> change_user(const AdminCluster& cluster, const AdminRequest& request,
+                                Overrides overrides, const UserCommand& command) {
+    const auto& change = command.change;
+    TRY(auto consent, consent_of(request));
+    TRY(consent.less_security, JsonView(request.body).boolean_or("accept_less_security", false));
+    if (change.revoked.empty()) {
+        add_own_consent(consent, effects_of(change));
+    }
+    TRY(const auto approved, guard::approve(change, consent));
+    // Two requests at once could leave one password in Kafka and another in the file.
+    TRY(const auto lock, lock_state(cluster.folder));
+    if (!command.keeps_password) {
+        overrides.note_change(change, replaced_fingerprints(cluster.folder, change));
+    }
+    ClusterIssuer issuer(cluster, approved);
+    UserAccounts accounts(users_folder(cluster.folder), command.required, issuer);
+    AdminAnswer answer;
+    TRY_VOID(overrides.commit([&]() -> Result<void> {
+        TRY(const auto text, command.make(accounts));
+        answer.body["message"] = std::string(trim(text));
+        return {};
+    }));
+    answer.body["user"] = change.user;
+    add_effects(answer.body, overrides.warnings());
+    if (change.kind != UserChangeKind::remove) {
+        TRY(const auto files, read_credential_files(users_folder(cluster.folder) / change.user));
+        answer.body["files"] = credential_files_json(files);
+    }
+    return answer;
+}
+
+Result<RequiredCredentials> issuable_credentials(const AdminCluster& cluster,
+                                                 const document::Document& document) {
+    auto required = required_credentials(document);
+    std::error_code error;
+    if (required.certificate && !std::filesystem::exists(cluster.folder.ca_key(), error)) {
+        return fail(ErrorKind::refused,
+                    "a listener uses mTLS, but the coordinator does not have the CA key that signs "
+                    "client certificates; run `ballast secrets import` on the host that has "
+                    "pki/ca.key, which is where `ballast nodes prepare` first ran",
+                    "CA_KEY_MISSING");
+    }
+    return required;
+}
+
+bool is_deleted_super_user(const ClusterFolder& folder, const document::Document& document,
+                           const std::string& name) {
+    return coordinator::super_users_of(document).contains("User:" + name) &&
+           read_revocations(folder).contains(name) &&
+           std::ranges::count(stored_users(folder), name) == 0;
+}
+
+}  // namespace
+
+Result<AdminAnswer> serve_user_create(const AdminCluster& cluster, const AdminRequest& request) {
+    const JsonView body(request.body);
+    TRY_VOID(body.only({"name", "accept_less_security"}));
+    TRY(const auto name, body.string("name"));
+    TRY(const auto document, cluster.document());
+    UserCommand command{.change = {.user = name},
+                        .make = [&](UserAccounts& accounts) { return accounts.create(name); }};
+    TRY(command.required, issuable_credentials(cluster, document));
+    if (is_deleted_super_user(cluster.folder, document, name)) {
+        command.change.revoked =
+            "was deleted and is still listed as a super user (remove it from that list, or pass "
+            "--allow-less-security)";
+    }
+    TRY(auto answer,
+        change_user(cluster, request, user_overrides(cluster, UserChangeKind::issue), command));
+    answer.event = "created user " + name;
+    return answer;
+}
+
+Result<AdminAnswer> serve_user_rotate(const AdminCluster& cluster, const AdminRequest& request) {
+    const JsonView body(request.body);
+    TRY_VOID(body.only({"name", "revoke", "certificate_only"}));
+    TRY(const auto name, body.string("name"));
+    TRY(const bool revokes, body.boolean_or("revoke", false));
+    TRY(const auto document, cluster.document());
+    UserRemoval removal(cluster, document, name);
+    UserCommand command{
+        .change = {.user = name, .kind = UserChangeKind::replace, .revokes = revokes},
+        .make = [&](UserAccounts& accounts) {
+            return accounts.rotate(name, revokes ? removal.steps().revoke : UserStep());
+        }};
+    TRY(command.required, issuable_credentials(cluster, document));
+    TRY(command.keeps_password, body.boolean_or("certificate_only", false));
+    if (command.keeps_password) {
+        if (!command.required.certificate) {
+            return fail(ErrorKind::refused,
+                        "no listener uses client certificates that Ballast issues");
+        }
+        command.required.mechanisms.clear();
+    }
+    TRY(auto answer,
+        change_user(cluster, request, user_overrides(cluster, UserChangeKind::replace), command));
+    answer.event = fmt::format("rotated the credentials of user {}{}", name,
+                               revokes ? ", and revoked the earlier ones" : "");
+    if (revokes) {
+        answer.body["not_enforced"] = text_array(removal.await_enforcement());
+        if (accepts_foreign_certificates(document)) {
+            answer.body["warnings"].append(fmt::format(
+                "brokers refuse every certificate of {} that is valid from now or earlier, so get "
+                "a new one from your CA",
+                name));
+        }
+    }
+    return answer;
+}
+
+Result<AdminAnswer> serve_user_delete(const AdminCluster& cluster, const AdminRequest& request) {
+    TRY_VOID(JsonView(request.body).only({}));
+    const auto name = coordinator::text_of(request.http, "name");
+    TRY_VOID(check_user_not_declared(cluster.folder, name));
+    TRY(const auto document, cluster.document());
+    // It holds the lock that keeps other changes to ACLs away.
+    auto overrides = user_overrides(cluster, UserChangeKind::remove);
+    UserRemoval removal(cluster, document, name);
+    if (!coordinator::flag(request.http, "keep_acls")) {
+        TRY_VOID(removal.read_rights());
+    }
+    const auto& rights = removal.rights();
+    overrides.note_change(rights.acls);
+    for (const auto& quota : rights.quotas) {
+        overrides.note_change(quota);
+    }
+    const UserCommand command{
+        .change = {.user = name, .kind = UserChangeKind::remove},
+        .make = [&](UserAccounts& accounts) { return accounts.remove(name, removal.steps()); }};
+    TRY(auto answer, change_user(cluster, request, std::move(overrides), command));
+    auto left = removal.await_enforcement();
+    if (const auto known = ClusterIssuer(cluster).mechanisms(name); known && !known->empty()) {
+        left.emplace_back(
+            "a broker that is behind with the metadata still accepts the password; see `ballast "
+            "health`");
+    }
+    const auto removed =
+        rights.empty() ? ""
+                       : fmt::format(", with {} and {}", counted(rights.acls.removed.size(), "ACL"),
+                                     counted(rights.quotas.size(), "quota"));
+    answer.body["message"] = answer.body["message"].asString() + removed +
+                             (left.empty() ? "; every running broker refuses it" : "");
+    answer.body["not_enforced"] = text_array(left);
+    answer.body["removed_acls"] = acls_json(rights.acls.removed);
+    for (const auto& warning : removal_warnings(name, rights, document)) {
+        answer.body["warnings"].append(warning);
+    }
+    answer.event = "deleted user " + name + removed;
+    return answer;
+}
+
+}  // namespace ballast

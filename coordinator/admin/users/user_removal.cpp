@@ -1,0 +1,119 @@
+#include "coordinator/admin/users/user_removal.hpp"
+
+#include <fmt/format.h>
+
+#include <chrono>
+#include <map>
+#include <utility>
+
+#include "common/base/collect.hpp"
+#include "common/base/text.hpp"
+#include "coordinator/admin/cluster_kafka.hpp"
+#include "coordinator/admin/users/enforcement.hpp"
+#include "coordinator/admin/users/revoked_users.hpp"
+#include "coordinator/guard/acl_words.hpp"
+#include "coordinator/guard/guard.hpp"
+#include "coordinator/plan/super_users.hpp"
+
+namespace ballast {
+
+UserRemoval::UserRemoval(const AdminCluster& cluster, const document::Document& document,
+                         std::string user)
+    : cluster_(cluster), document_(document), user_(std::move(user)) {}
+
+Result<void> UserRemoval::note_refusal(Result<void> done, const char* what) {
+    if (done ||
+        (done.error().kind != ErrorKind::refused && done.error().kind != ErrorKind::invalid)) {
+        return done;
+    }
+    refusals_.push_back(fmt::format("{}: {}", what, done.error().message));
+    return {};
+}
+
+Result<void> UserRemoval::read_rights(const coordinator::Inventory& kept) {
+    if (is_reserved_user(user_)) {
+        return {};
+    }
+    const auto state = ClusterKafka(cluster_).read({.topics = {}, .has_access = true});
+    if (!state) {
+        return note_refusal(std::unexpected(state.error()), "its ACLs and quotas cannot be read");
+    }
+    rights_ = guard::rights_to_remove(user_, state->inventory, document_, kept);
+    return {};
+}
+
+// These changes need no consent, because they only take rights from the deleted user.
+Result<void> UserRemoval::remove_rights() const {
+    ClusterKafka kafka(cluster_);
+    TRY(const auto acls, guard::approve(rights_.acls, {}));
+    TRY_VOID(kafka.send(acls));
+    for (const auto& quota : rights_.quotas) {
+        TRY(const auto approved, guard::approve(quota, {}));
+        TRY_VOID(kafka.send(approved));
+    }
+    return {};
+}
+
+RemovalSteps UserRemoval::steps() {
+    if (is_reserved_user(user_)) {
+        return {};
+    }
+    return {.exists_elsewhere = !rights_.empty() || accepts_foreign_certificates(document_),
+            .revoke =
+                [this] {
+                    return note_refusal(revoke_user(cluster_, document_, user_),
+                                        "its certificates and open connections keep working");
+                },
+            .remove_rights =
+                [this] {
+                    return note_refusal(remove_rights(), "its ACLs and quotas are not all removed");
+                }};
+}
+
+std::vector<std::string> UserRemoval::await_enforcement() const {
+    constexpr std::chrono::seconds kProofTakes{15};
+    std::map<std::string, std::vector<std::string>> nodes_by_reason;
+    for (const auto& broker : enforce_revocations(cluster_, kProofTakes)) {
+        nodes_by_reason[broker.reason + "; " + broker.next_step].push_back(broker.node);
+    }
+    auto left = refusals_;
+    for (const auto& [reason, nodes] : nodes_by_reason) {
+        left.push_back(fmt::format("certificates and open connections still work on {}{} {}",
+                                   join(nodes, ", "),
+                                   nodes.size() == 1 ? ", which" : ", each of which", reason));
+    }
+    for (const auto* const key : {"delegation.token.secret.key", "delegation.token.master.key"}) {
+        if (document_.kafka.config.contains(key)) {
+            left.emplace_back(
+                "any delegation tokens of the user still work; list and expire them with `ballast "
+                "kafka delegation-tokens`");
+            break;
+        }
+    }
+    return left;
+}
+
+std::vector<std::string> removal_warnings(const std::string& user, const guard::UserRights& rights,
+                                          const document::Document& document) {
+    std::vector<std::string> warnings;
+    if (!rights.acls.added.empty()) {
+        warnings.push_back(fmt::format(
+            "without an ACL, allowEveryoneIfNoAclFound would open these resources to everyone, so "
+            "they now have one for {}, which no client can be: {}",
+            guard::kPlaceholderPrincipal,
+            join(to_vector(to_set(rights.acls.added,
+                                  [](const kafka::Acl& acl) { return resource_of(acl); })),
+                 ", ")));
+    }
+    if (rights.has_deny_acls) {
+        warnings.push_back(
+            fmt::format("the deny ACLs of {0} stay; `ballast acl list` shows them", user));
+    }
+    if (coordinator::super_users_of(document).contains("User:" + user)) {
+        warnings.push_back(fmt::format(
+            "{} is still listed as a super user; remove it from the cluster configuration", user));
+    }
+    return warnings;
+}
+
+}  // namespace ballast

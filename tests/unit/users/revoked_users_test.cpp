@@ -1,0 +1,184 @@
+#include "coordinator/admin/users/revoked_users.hpp"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <cerrno>
+#include <filesystem>
+#include <set>
+#include <vector>
+
+#include "common/base/version.hpp"
+#include "common/tls/authority.hpp"
+#include "coordinator/guard/acl_words.hpp"
+#include "coordinator/guard/user_rights.hpp"
+#include "coordinator/host/restore/restored_credentials.hpp"
+#include "coordinator/state/newest_version.hpp"
+#include "coordinator/state/owned_files.hpp"
+#include "coordinator/state/revocation_file.hpp"
+#include "tests/unit/cli_cluster/temporary_folder.hpp"
+
+namespace ballast {
+namespace {
+
+using ::testing::ElementsAre;
+using ::testing::HasSubstr;
+using ::testing::IsEmpty;
+
+class RevokedUsers : public ::testing::Test {
+  protected:
+    test::TemporaryFolder root_;
+    AdminCluster cluster_{.folder = {root_.path()}};
+    tls::Authority authority_ = tls::Authority::create("demo").value();
+    document::Document document_;
+    Revocations list_;
+
+    void SetUp() override {
+        document_.kafka.listeners.push_back({"certs", 9093, "internal", "", true, "mtls"});
+    }
+    std::string issue() const {
+        return authority_
+            .issue({.name = "ann", .begins_after = certificates_revoked_until(list_, "ann")})
+            ->certificate;
+    }
+    bool is_refused(const std::string& certificate) const {
+        return tls::validity(certificate)->from <= certificates_revoked_until(list_, "ann");
+    }
+};
+
+// No certificate is passed, as for a user whose files 0.4.0 has deleted or replaced.
+TEST_F(RevokedUsers, EachRevocationCoversAllEarlierCertificatesAndNoLaterOne) {
+    const auto now = SystemClock().wall();
+    auto certificate = issue();
+    for (int round = 0; round < 3; ++round) {
+        ASSERT_TRUE(revoke_in(list_, document_, "ann", "", now));
+        EXPECT_TRUE(is_refused(certificate));
+        EXPECT_GT(list_["ann"].expires, tls::validity(certificate)->until);
+        certificate = issue();
+        EXPECT_FALSE(is_refused(certificate));
+        EXPECT_LT(tls::validity(certificate)->from, now - std::chrono::minutes{29});
+    }
+}
+
+TEST_F(RevokedUsers, TheStoredCertificateIsCoveredAfterTheClockWentBack) {
+    const auto certificate = issue();
+    document_.kafka.listeners.clear();
+    ASSERT_TRUE(revoke_in(list_, document_, "ann", certificate,
+                          SystemClock().wall() - std::chrono::hours{5}));
+    EXPECT_TRUE(is_refused(certificate));
+}
+
+TEST_F(RevokedUsers, AnEntryLastsAsLongAsItCanMatter) {
+    const auto now = SystemClock().wall();
+    document_.security.certificates = "/etc/kafka/certificates";
+    ASSERT_TRUE(revoke_in(list_, document_, "foreign", "", now));
+    document_.kafka.listeners.clear();
+    document_.authorization.super_users = {"root"};
+    ASSERT_TRUE(revoke_in(list_, document_, "root", "", now));
+    ASSERT_TRUE(revoke_in(list_, document_, "password", "", now));
+    EXPECT_THAT(revoked_certificate_names(list_), ElementsAre("foreign"));
+    drop_expired_revocations(list_, now + std::chrono::days{3650});
+    EXPECT_THAT(list_, ElementsAre(testing::Key("foreign"), testing::Key("root")));
+}
+
+class FailingRevocationDisk : public FileCalls {
+  public:
+    int steps_left = 0;
+    int rename(const std::filesystem::path& from, const std::filesystem::path& to) override {
+        return steps_left-- > 0 ? FileCalls::rename(from, to) : (errno = EIO, -1);
+    }
+    int fsync(int /*fd*/) override { return steps_left-- > 0 ? 0 : (errno = EIO, -1); }
+};
+
+TEST_F(RevokedUsers, AFailureAtAnyWriteKeepsTheEarlierRevocations) {
+    ASSERT_TRUE(make_folders(cluster_.folder.coordinator().root));
+    ASSERT_TRUE(revoke_user(cluster_, document_, "earlier"));
+    ASSERT_TRUE(remember_version(cluster_.folder, VersionRecord::coordinator));
+    FailingRevocationDisk disk;
+    int failures = 0;
+    while (!revoke_user(cluster_, document_, "ann", disk)) {
+        EXPECT_TRUE(read_revocations(cluster_.folder).contains("earlier")) << failures;
+        disk.steps_left = ++failures;
+    }
+    EXPECT_GE(failures, 5);
+    EXPECT_EQ(read_revocations(cluster_.folder).size(), 2U);
+    EXPECT_EQ(newest_version(cluster_.folder), version());
+    EXPECT_THAT(read_file(root_.path() / "coordinator/newest-version").value(),
+                HasSubstr("revoked certificates"));
+}
+
+TEST_F(RevokedUsers, AListThatCouldNotBeSavedIsSavedByTheNextDelivery) {
+    cluster_.save_secrets = []() -> Result<void> { return fail(ErrorKind::unreachable, "down"); };
+    EXPECT_FALSE(revoke_user(cluster_, document_, "ann"));
+    bool is_saved = false;
+    cluster_.save_secrets = [&] {
+        is_saved = true;
+        return Result<void>();
+    };
+    EXPECT_TRUE(absorb_revocations(cluster_, {})->contains("ann"));
+    EXPECT_TRUE(is_saved);
+    EXPECT_TRUE(is_owned_file(kRevocationsPath));
+}
+
+TEST_F(RevokedUsers, TheNodesRefillADamagedList) {
+    ASSERT_TRUE(revoke_in(list_, document_, "ann", "", SystemClock().wall()));
+    ASSERT_TRUE(store_private_file(root_.path() / kRevocationsPath, "damaged"));
+    EXPECT_EQ(absorb_revocations(cluster_, list_).value(), list_);
+    EXPECT_EQ(read_revocations(cluster_.folder), list_);
+}
+
+TEST_F(RevokedUsers, ARestoreBringsNoRevokedCredentialsBack) {
+    const auto now = SystemClock().wall();
+    ASSERT_TRUE(revoke_in(list_, document_, "earlier", "", now));
+    StateFiles saved{{kRevocationsPath, revocations_text(list_)},
+                     {"users/earlier/password", "saved"},
+                     {"users/deleted/password", "saved"},
+                     {"users/deleted-not/password", "saved"},
+                     {"users/rotated/password", "saved"}};
+    for (const auto* const user : {"deleted", "rotated"}) {
+        ASSERT_TRUE(revoke_in(list_, document_, user, "", now));
+    }
+    const StateFiles present{{kRevocationsPath, revocations_text(list_)},
+                             {"users/rotated/password", "present"}};
+    EXPECT_THAT(keep_revocations(saved, present), ElementsAre(HasSubstr(": deleted, rotated")));
+    EXPECT_EQ(saved, (StateFiles{{kRevocationsPath, revocations_text(list_)},
+                                 {"users/earlier/password", "saved"},
+                                 {"users/deleted-not/password", "saved"},
+                                 {"users/rotated/password", "present"}}));
+}
+
+kafka::Acl read_right(const char* user, const char* topic, bool denies = false) {
+    return acls_of({.denies = denies, .user = user, .operations = {"read"}, .topics = {topic}})
+        ->front();
+}
+
+TEST_F(RevokedUsers, ADeletionRemovesOnlyItsOwnRightsAndOpensNothing) {
+    coordinator::Inventory present;
+    present.acls = std::set{read_right("ann", "alone"), read_right("ann", "shared"),
+                            read_right("bob", "shared"), read_right("ann", "secret", true),
+                            read_right("*", "public")};
+    std::vector<kafka::QuotaEntity> entities(3);
+    entities[0]["user"] = entities[1]["client-id"] = "ann";
+    entities[0]["client-id"] = "app";
+    entities[2]["user"] = std::nullopt;
+    for (const auto& entity : entities) {
+        present.quotas[entity]["producer_byte_rate"] = 1;
+    }
+    const auto closed = guard::rights_to_remove("ann", present, document_);
+    EXPECT_THAT(closed.acls.removed,
+                ElementsAre(read_right("ann", "alone"), read_right("ann", "shared")));
+    EXPECT_THAT(closed.acls.added, IsEmpty());
+    EXPECT_EQ(closed.quotas.size(), 1U);
+    EXPECT_TRUE(closed.has_deny_acls);
+
+    document_.authorization.allow_everyone = true;
+    const auto open = guard::rights_to_remove("ann", present, document_);
+    EXPECT_THAT(open.acls.added, ElementsAre(read_right("ballast-agent", "alone")));
+    EXPECT_TRUE(guard::check_consent(effects_of(open.acls), {}));
+
+    EXPECT_TRUE(guard::rights_to_remove("*", present, document_).empty());
+    EXPECT_TRUE(guard::rights_to_remove("ann", present, document_, present).empty());
+}
+
+}  // namespace
+}  // namespace ballast
