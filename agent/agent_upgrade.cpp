@@ -3,6 +3,7 @@
 #include <deque>
 #include <utility>
 
+#include "agent/upgrade/downgrade_check.hpp"
 #include "agent/upgrade/staged_binary.hpp"
 #include "common/net/blocking.hpp"
 
@@ -19,8 +20,12 @@ constexpr std::chrono::seconds kKept{30};  // what the next agent shall be
 AgentUpgrade::AgentUpgrade(Parts parts) : parts_(std::move(parts)) {}
 
 net::awaitable<void> AgentUpgrade::begin(Command command) {
-    const auto staged = co_await run_blocking(parts_.disk, [&command, &folder = parts_.folder] {
-        return stage_binary(command.binary, command.sha256, folder);
+    const auto staged = co_await run_blocking(parts_.disk, [&]() -> Result<std::filesystem::path> {
+        TRY(auto program,
+            stage_binary(command.binary, command.sha256, parts_.folders.run() / "agents"));
+        TRY_VOID(
+            check_downgrade(program, parts_.folders.state() / "revocations.txt", command.reason));
+        return program;
     });
     if (!staged) {
         parts_.node.mark_command(command.id, "failed", staged.error().message);

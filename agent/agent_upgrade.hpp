@@ -10,6 +10,7 @@
 
 #include "agent/journal_keeper.hpp"
 #include "agent/node/node.hpp"
+#include "common/cluster/node_folder.hpp"
 
 namespace ballast::agent {
 
@@ -20,7 +21,7 @@ class AgentUpgrade {
         Node& node;
         JournalKeeper& journal;
         boost::asio::thread_pool& disk;
-        std::filesystem::path folder;  // of staged binaries
+        NodeFolder folders;
         std::function<void(const std::string& binary)> replace;
     };
 

@@ -1,3 +1,3 @@
 ballast_library(agent_upgrade
-  SOURCES staged_binary.cpp
+  SOURCES downgrade_check.cpp staged_binary.cpp
   DEPS ballast_base OpenSSL::Crypto)

@@ -16,6 +16,7 @@
 #include "coordinator/host/restore/stored_journal.hpp"
 #include "coordinator/state/backup_schedule.hpp"
 #include "coordinator/state/declarations_file.hpp"
+#include "coordinator/state/revocation_file.hpp"
 
 namespace ballast {
 namespace {
@@ -106,6 +107,8 @@ class RestorePlanner {
             keep_newer_state(backup_, present_, plan_);
             saved_ = traces_in(backup_.files);
         }
+        std::ranges::move(keep_revocations(backup_.files, present_.files),
+                          std::back_inserter(plan_.notes));
         compare_files();
         describe_credentials();
         describe_losses();
@@ -209,6 +212,12 @@ class RestorePlanner {
             (path == "pki/tokens.json" || path == kBackupScheduleFile)) {
             return true;
         }
+        // An old schedule must not end the encryption of backups.
+        if (path == kBackupScheduleFile &&
+            !json_member(content_of(present_.files, path), "passphrase").empty() &&
+            json_member(content_of(backup_.files, path), "passphrase").empty()) {
+            return true;
+        }
         // The record has the overrides that were made after the backup.
         if (path == kDeclarationsRecord && present_.files.contains(path)) {
             return true;
@@ -234,7 +243,7 @@ class RestorePlanner {
             if (!is_chosen(path) || stays(path)) {
                 continue;
             }
-            if (differs(path)) {
+            if (differs(path) && path != kRevocationsPath) {  // That list only grows.
                 plan_.replaced[path] = present_.files.at(path);
             }
             if (differs(path) || !present_.files.contains(path)) {

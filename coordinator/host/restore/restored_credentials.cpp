@@ -2,9 +2,11 @@
 
 #include <fmt/format.h>
 #include <algorithm>
+#include <iterator>
 #include "common/base/text.hpp"
 #include "coordinator/admin/tokens/named_tokens.hpp"
 #include "coordinator/pki/authorities.hpp"
+#include "coordinator/state/revocation_file.hpp"
 
 namespace ballast {
 
@@ -47,6 +49,38 @@ std::vector<std::string> credential_notes(StateFiles before, StateFiles after) {
     add("these users' certificates of a removed CA become valid again", revived,
         "rotate the CA to revoke them");
     return notes;
+}
+
+std::vector<std::string> keep_revocations(StateFiles& saved, const StateFiles& present) {
+    const auto list_in = [](const StateFiles& files) {
+        const auto file = files.find(kRevocationsPath);
+        return parse_revocations(file == files.end() ? "" : file->second).value_or(Revocations());
+    };
+    auto list = list_in(saved);
+    const auto newer = list_in(present);
+    std::vector<std::string> users;
+    for (const auto& [name, entry] : newer) {
+        if (list.contains(name) && list.at(name).number >= entry.number) {
+            continue;
+        }
+        const auto is_own = [prefix = "users/" + name + "/"](const auto& file) {
+            return file.first.starts_with(prefix);
+        };
+        if (std::erase_if(saved, is_own) > 0) {
+            users.push_back(name);
+        }
+        std::ranges::copy_if(present, std::inserter(saved, saved.end()), is_own);
+    }
+    if (merge_revocations(list, newer)) {
+        saved[kRevocationsPath] = revocations_text(list);
+    }
+    if (users.empty()) {
+        return {};
+    }
+    return {
+        "the saved credentials of these users were revoked after the backup, and are not "
+        "restored: " +
+        join(users, ", ")};
 }
 
 }  // namespace ballast

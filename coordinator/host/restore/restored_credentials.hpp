@@ -15,4 +15,9 @@ inline constexpr const char* kDeclarationsNote =
 // longer trusted.
 std::vector<std::string> credential_notes(StateFiles before, StateFiles after);
 
+// Adds the revocations in `present` to the files of a backup. A user that was revoked after the
+// backup gets its present files, if any, in place of the saved ones. Returns a note that names
+// them.
+std::vector<std::string> keep_revocations(StateFiles& saved, const StateFiles& present);
+
 }  // namespace ballast

@@ -1,1 +1,1 @@
-ballast_test(upgrade_test SOURCES staged_binary_test.cpp DEPS ballast_agent_upgrade)
+ballast_test(upgrade_test SOURCES downgrade_check_test.cpp staged_binary_test.cpp DEPS ballast_agent_upgrade)
