@@ -7,14 +7,44 @@
 #include <optional>
 #include <utility>
 
+#include "common/net/blocking.hpp"
 #include "common/net/run_here.hpp"
 #include "coordinator/platform/kubernetes/broker_services.hpp"
 #include "coordinator/platform/kubernetes/kept_objects.hpp"
 #include "coordinator/platform/kubernetes/new_objects.hpp"
+#include "coordinator/platform/kubernetes/pod_keeper.hpp"
+#include "coordinator/state/revocation_file.hpp"
 
 namespace ballast::coordinator {
 
 namespace net = boost::asio;
+
+net::awaitable<Result<DeliveryDecision>> ReleaseKeeper::record_revocations(const ChartReader& chart,
+                                                                           net::thread_pool& disk) {
+    // The chart's admission policy reads this key, whose value changes with each revocation.
+    constexpr const char* kRevokedCertificates = "revoked-certificates";
+    constexpr std::size_t kDigits = 10;
+    CO_TRY(const auto mark, co_await api_.find(kConfigMaps, mark_of(cluster_)));
+    if (mark.isNull() || chart.version().empty()) {
+        co_return DeliveryDecision{};
+    }
+    const document::Declarations none;
+    const auto& stored = mark["data"];
+    auto decision = decide_deliveries(stored[kDeliveryRecord].asString(),
+                                      mark["metadata"]["uid"].asString(), chart.deliveries(),
+                                      chart.files() ? chart.files()->document.declared : none);
+    const auto list = co_await run_blocking(disk, [&] { return read_revocations(folder_); });
+    const auto digest =
+        revoked_certificate_names(list).empty() ? "" : revocations_digest(list).substr(0, kDigits);
+    if (stored[kDeliveryRecord].asString() != decision.record ||
+        stored[kRevokedCertificates].asString() != digest) {
+        Json::Value data;
+        data[kDeliveryRecord] = decision.record;
+        data[kRevokedCertificates] = digest;
+        CO_TRY_VOID(co_await patch_mark(api_, cluster_, std::move(data)));
+    }
+    co_return decision;
+}
 
 net::awaitable<Result<void>> ReleaseKeeper::keep_objects(
     const ClusterFiles& present, const ChartReader& chart,
@@ -26,6 +56,7 @@ net::awaitable<Result<void>> ReleaseKeeper::keep_objects(
         co_return Result<void>{};
     }
     objects_seen_ = now;
+    CO_TRY(auto deliveries, co_await record_revocations(chart, coordinator.disk));
     // Read before the credentials, which are complete only once the declarations are applied.
     const auto& told = coordinator.view().notices;
     has_published_ = std::ranges::count(told, kDeclarationsPending, &Notice::code) == 0;
@@ -38,8 +69,11 @@ net::awaitable<Result<void>> ReleaseKeeper::keep_objects(
     notices_ =
         co_await user_secrets_.publish({.present = {std::move(document), present.nodes},
                                         .chart = wanted ? wanted->document : present.document,
-                                        .deliveries = chart.deliveries()},
+                                        .deliveries = std::move(deliveries.allowed)},
                                        coordinator.disk);
+    if (deliveries.refusal) {
+        notices_.push_back(*std::move(deliveries.refusal));
+    }
     // `helm --wait` fails if an object of the release disappears before it sees this pod Ready.
     constexpr std::chrono::seconds kHelmHasFinished{30};
     if (!status_.is_ready()) {

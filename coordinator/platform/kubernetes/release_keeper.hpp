@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "coordinator/platform/kubernetes/chart_reader.hpp"
+#include "coordinator/platform/kubernetes/delivery_record.hpp"
 #include "coordinator/platform/kubernetes/release_status.hpp"
 #include "coordinator/platform/kubernetes/user_secrets.hpp"
 
@@ -18,6 +19,7 @@ class ReleaseKeeper {
                   const ClusterFolder& folder)
         : api_(api),
           cluster_(release.cluster),
+          folder_(folder),
           status_(api, release, folder.root / "ready"),
           user_secrets_(api, folder) {}
 
@@ -39,12 +41,17 @@ class ReleaseKeeper {
   private:
     KubernetesApi api_;
     std::string cluster_;
+    ClusterFolder folder_;
     ReleaseStatus status_;
     UserSecrets user_secrets_;
     SteadyTime objects_seen_;
     SteadyTime last_unready_{};
     bool has_published_ = false;  // the Secrets of all declared users
     std::vector<Notice> notices_;
+
+    // Stores in NAME-born what a rollback must not undo. Errors: as KubernetesApi::ask().
+    boost::asio::awaitable<Result<DeliveryDecision>> record_revocations(
+        const ChartReader& chart, boost::asio::thread_pool& disk);
 };
 
 }  // namespace ballast::coordinator
