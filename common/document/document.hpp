@@ -48,8 +48,12 @@ struct BrokerPool {
 };
 using BrokerPools = std::vector<BrokerPool>;
 
+// A new cluster gets the first, or the second if it asks for ZooKeeper.
+inline constexpr const char* kDefaultKafka = "4.4.0";
+inline constexpr const char* kKafkaWithZooKeeper = "3.9.2";
+
 struct Kafka {
-    std::string version = "3.9.2";
+    std::string version = kKafkaWithZooKeeper;  // This is what a stored text without one means.
     int replicas = 3;
     std::vector<std::string> racks;  // dealt out in turn; may be empty
     Jvm jvm;
@@ -147,6 +151,22 @@ std::array<std::pair<std::string_view, std::string>, 7> settings_of(const Vault&
 // "/etc/kafka/{node}.keytab" -> "/etc/kafka/kafka-0.keytab"
 std::string path_for(std::string path, std::string_view node);
 
+// `unset` behaves as `open`, but nobody has said that this is intended.
+enum class SecurityMode : std::uint8_t { unset, open, strict };
+
+// Who can reach a cluster that is about to be created. With `unknown`, none is created.
+enum class Reach : std::uint8_t { unknown, loopback, network };
+
+// What was decided when the cluster was created. Ballast writes it (security_mode.hpp).
+struct Creation {
+    std::string defaults;  // The release whose defaults it got. It is empty before 0.5.
+    // These two describe the listener `clients` while the file does not list it.
+    bool clients_tls = false;
+    std::vector<std::string> clients_authentication = {};
+
+    bool operator==(const Creation&) const = default;
+};
+
 struct Document {
     std::string name = "demo";
     Kafka kafka;
@@ -163,6 +183,8 @@ struct Document {
     std::string kill_slow_broker_after = {};
     // Only read() fills it. to_yaml(), revision() and changes() leave it out.
     Declarations declared = {};
+    SecurityMode mode = SecurityMode::unset;
+    Creation created = {};
 };
 
 bool has_zookeeper(const Document& document);
@@ -202,9 +224,13 @@ struct Reading {
 // A document as a person hands it in, read and checked; all problems at once. `file` is only for
 // messages. `accepted` is what the cluster has by now, null for a new one: what stands there
 // unchanged keeps its meaning, and where only later versions refuse it, it is a warning.
+// A text without `kafka.version` gets that of `accepted`, else `new_version`, else the default.
+// The security mode is resolved into explicit settings; `reach` counts only for a new cluster.
 std::expected<Reading, std::vector<Problem>> read(std::string_view text, const std::string& file,
                                                   const Document* accepted = nullptr,
-                                                  bool may_add_pools = false);
+                                                  bool may_add_pools = false,
+                                                  std::string_view new_version = {},
+                                                  Reach reach = Reach::unknown);
 
 // A document that was accepted once, as to_yaml() wrote it: it opens in every later version.
 std::expected<Document, std::vector<Problem>> read_accepted(std::string_view text,

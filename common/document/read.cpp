@@ -12,6 +12,7 @@
 #include "common/document/members.hpp"
 #include "common/document/pools.hpp"
 #include "common/document/principals.hpp"
+#include "common/document/security_mode.hpp"
 #include "common/document/security_review.hpp"
 #include "common/document/value_readers.hpp"
 #include "common/document/values.hpp"
@@ -27,7 +28,8 @@ class DocumentReader {
         : text_(text), out_(file), root_(yaml::parse(text)) {}
 
     // Puts the values into the document. False where the text cannot be one at all.
-    bool take_values() {
+    // Without `kafka.version`, the text gets `version`, or the default if that is empty.
+    bool take_values(std::string_view version = kKafkaWithZooKeeper) {
         if (const auto foreign = find_foreign_file(text_, root_ ? &*root_ : nullptr)) {
             out_.add(foreign->position, "", foreign->message, foreign->hint);
             return false;
@@ -51,6 +53,12 @@ class DocumentReader {
         }
         if (root_->find("apiVersion") == nullptr) {
             out_.add({1, 1}, "apiVersion", "is missing", "add apiVersion: ballast/v1");
+        }
+        document.kafka.version = !version.empty()       ? version
+                                 : asks_for_zookeeper() ? kKafkaWithZooKeeper
+                                                        : kDefaultKafka;
+        if (const auto* stored = root_->find(kSkippedSecurityKey)) {
+            document.mode = parse_security_mode(stored->text);
         }
         read_values(document, *root_, out_);
         if (!knows_zookeeper(document.kafka.version) && !has_value({"zookeeper", "replicas"})) {
@@ -119,6 +127,15 @@ class DocumentReader {
         }
         return node != nullptr;
     }
+    bool asks_for_zookeeper() const {
+        const auto* servers = root_->find("zookeeper");
+        const auto* replicas = servers == nullptr ? nullptr : servers->find("replicas");
+        const auto* tls = root_->find("tls");
+        const auto* encrypted = tls == nullptr ? nullptr : tls->find("zookeeper");
+        return replicas != nullptr ? replicas->text != "0"
+                                   : servers != nullptr || (encrypted != nullptr &&
+                                                            to_lower(encrypted->text) == "true");
+    }
     static bool is_at_or_below(std::string_view key, std::string_view above) {
         return key.starts_with(above) &&
                (key.size() == above.size() || key[above.size()] == '.' || key[above.size()] == '[');
@@ -156,9 +173,10 @@ void read_heap(const yaml::Node& root, const std::string& role, Jvm& jvm, const 
 }  // namespace
 
 std::expected<Reading, std::vector<Problem>> read(std::string_view text, const std::string& file,
-                                                  const Document* accepted, bool may_add_pools) {
+                                                  const Document* accepted, bool may_add_pools,
+                                                  std::string_view new_version, Reach reach) {
     DocumentReader reader(text, file);
-    if (!reader.take_values()) {
+    if (!reader.take_values(accepted == nullptr ? new_version : accepted->kafka.version)) {
         return std::unexpected(reader.problems());
     }
     Findings refused;
@@ -170,6 +188,16 @@ std::expected<Reading, std::vector<Problem>> read(std::string_view text, const s
               accepted == nullptr ? nullptr : &accepted->zookeeper.jvm, warnings);
     read_heap(reader.root(), "controllers", document.controllers.jvm,
               accepted == nullptr ? nullptr : &accepted->controllers.jvm, warnings);
+    const auto contradictions = strict_contradictions(reader.root(), document);
+    document = accepted == nullptr ? as_new_cluster(std::move(document), reach)
+                                   : as_change_of(*accepted, std::move(document));
+    if (document.mode == SecurityMode::strict) {
+        reader.refuse(contradictions);
+    }
+    // A file without declarations leaves those of an existing cluster as they are.
+    if (accepted == nullptr || document.declared.is_given) {
+        document = with_administrator(std::move(document));
+    }
     review_config(document, accepted, refused, warnings);
     document = with_principal_mapping(std::move(document), accepted);
     // Who has left is the cluster's history, not a wish.

@@ -5,10 +5,24 @@
 source "$(dirname "${BASH_SOURCE[0]}")/maven.sh"
 
 # shellcheck disable=SC2034  # for those who source this
-KAFKA_DEFAULT=3.9.2
+KAFKA_DEFAULT=4.4.0
 # shellcheck disable=SC2034
-KAFKA_WITHOUT_ZOOKEEPER=4.4.0
+KAFKA_WITH_ZOOKEEPER=3.9.2
+ZOOKEEPER_WITH_TLS=3.8.6 # Kafka's own cannot reload its certificate.
 MIRROR_MAKER=4.3.2
+
+# full_kafka_version VERSION: prints the version that a value of --kafka stands for.
+full_kafka_version() {
+  case "$1" in
+    3) echo "$KAFKA_WITH_ZOOKEEPER" ;;
+    4) echo "$KAFKA_DEFAULT" ;;
+    *)
+      [[ $1 =~ ^[0-9]+\.[0-9]+\.[0-9]+$ ]] ||
+        die 2 "'$1' is not a valid Kafka version: use a version like 3.9.2, or 3 or 4 for the newest"
+      echo "$1"
+      ;;
+  esac
+}
 
 # fetch_kafka_jars ARTIFACT VERSION FOLDER: with what makes it log.
 fetch_kafka_jars() {
@@ -32,6 +46,7 @@ fetch_kafka_tools() {
 fetch_kafka_with_tools() {
   fetch_kafka "$1"
   fetch_kafka_tools "$1"
+  [[ $1 != 3.* ]] || fetch_zookeeper "$ZOOKEEPER_WITH_TLS"
 }
 
 # One version serves every source and target of `ballast mirror`.

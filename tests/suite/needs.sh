@@ -26,7 +26,7 @@ packages_for() {
     sanitizers) say libclang-rt-19-dev ;;
     browser) say chromium chromium-driver python3-selenium ;;
     kerberos) say krb5-kdc krb5-admin-server krb5-user libsasl2-modules-gssapi-mit ;;
-    schemathesis) say python3-venv ;;
+    schemathesis | python-clients) say python3-venv ;;
     faketime | haproxy | jq | kcat | nftables | debootstrap | qemu-user-static | skopeo) say "$1" ;;
     ansible) say ansible-core ;;
     systemd) ! is_root || say systemd-container ;;
@@ -42,8 +42,8 @@ packages_for() {
 fetch_for() {
   case $1 in
     kafka)
+      fetch_kafka_with_tools "$KAFKA_WITH_ZOOKEEPER"
       fetch_kafka_with_tools "$KAFKA_DEFAULT"
-      fetch_kafka_with_tools "$KAFKA_WITHOUT_ZOOKEEPER"
       ;;
     mirror-maker) fetch_mirror_maker ;;
     tiered-storage) fetch_jars "$BALLAST_CACHE/tiered-storage/libs" org.apache.kafka:kafka-storage:4.4.0:test-fixtures ;;
@@ -52,8 +52,8 @@ fetch_for() {
         org.apache.logging.log4j:log4j-{slf4j-impl,core}:2.24.3
       ;;
     streams)
-      fetch_jars "$BALLAST_CACHE/kafka/$KAFKA_WITHOUT_ZOOKEEPER/streams-libs" \
-        "org.apache.kafka:kafka-streams:$KAFKA_WITHOUT_ZOOKEEPER"
+      fetch_jars "$BALLAST_CACHE/kafka/$KAFKA_DEFAULT/streams-libs" \
+        "org.apache.kafka:kafka-streams:$KAFKA_DEFAULT"
       ;;
     kafka-*) fetch_kafka_with_tools "${1#kafka-}" ;;
     zookeeper-*) fetch_zookeeper "${1#zookeeper-}" ;;
@@ -62,6 +62,7 @@ fetch_for() {
     jmx-exporter) fetch_jmx_exporter ;;
     openbao) fetch_openbao ;;
     schemathesis) "$BALLAST_ROOT/tests/integration/schema/schema_check.sh" --install ;;
+    python-clients) "$BALLAST_ROOT/tests/integration/client_directory/check" --install ;;
     helm) "$BALLAST_ROOT/tests/k8s/build" --charts ;;
     kubernetes) ! can_run_kubernetes || "$BALLAST_ROOT/tests/k8s/build" ;;
     network-policies) ! is_root || ! command -v go >/dev/null || "$BALLAST_ROOT/tests/k8s/build" --policies ;;

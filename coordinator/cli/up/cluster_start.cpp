@@ -13,6 +13,7 @@
 #include "common/document/config_conflicts.hpp"
 #include "common/document/listener_pairs.hpp"
 #include "common/document/protocol_version.hpp"
+#include "common/document/security_mode.hpp"
 #include "coordinator/admin/declared/folder_store.hpp"
 #include "coordinator/cli/up/facts.hpp"
 #include "coordinator/cli/up/offline_change.hpp"
@@ -70,13 +71,19 @@ Result<void> ClusterStart::open() {
             TRY(present_, read_cluster_document(place_.folder));
             TRY_VOID(compare_with_nodes());
         }
-        document::Reading base{.document = present_.value_or(document::new_document(
-                                   options_.kafka.value_or(document::Kafka{}.version))),
-                               .warnings = {}};
+        const auto version =
+            options_.kafka.value_or(options_.zookeepers ? document::kKafkaWithZooKeeper : "");
+        document::Reading base{
+            .document = present_.value_or(document::as_new_cluster(
+                document::new_document(version.empty() ? document::kDefaultKafka : version),
+                document::Reach::loopback)),
+            .warnings = {}};
         if (file) {
-            TRY(base, read_document(*file, present_ ? &*present_ : nullptr));
+            TRY(base, read_document(*file, present_ ? &*present_ : nullptr, version,
+                                    document::Reach::loopback));
         }
-        TRY(auto wanted, apply_flags(options_, place_.name, base.document));
+        TRY(auto wanted,
+            apply_flags(options_, place_.name, base.document, present_ ? &*present_ : nullptr));
         // Brokers of another version speak to each other as before until somebody says otherwise.
         wanted_ = present_ ? document::with_meetings_kept(
                                  *present_, document::with_protocol_kept(

@@ -26,7 +26,8 @@ int run_up_command(const Reader& read, const ClusterChoice& /*choice*/, Terminal
                    .timeout = read.duration("timeout"),
                    .against = read.integer("against").value_or(0),
                    .confirmed = read_confirm_flags(read),
-                   .allow_downgrade = read.flag("allow-downgrade")},
+                   .allow_downgrade = read.flag("allow-downgrade"),
+                   .security = read.text("security")},
                   terminal);
 }
 
@@ -54,9 +55,9 @@ CommandSpec up_spec() {
                       "configuration; for a new cluster, 3 brokers)"},
              {.name = "kafka",
               .value = value(ValueKind::text, "VERSION"),
-              .help = "Kafka version of a new cluster, such as 4.4.0, or 4 for the newest "
-                      "installed 4.x. Kafka 4 runs in KRaft mode (default: from the file, or 3.9.2 "
-                      "with ZooKeeper)"},
+              .help = "Kafka version of a new cluster, such as 3.9.2, or 3 or 4 for the newest "
+                      "installed one. Kafka 3 runs with ZooKeeper, and Kafka 4 in KRaft mode "
+                      "(default: from the file, or 4.4.0, or 3.9.2 with --zookeepers)"},
              {.name = "brokers",
               .value = integer("N", 1, kMaxBrokers),
               .help = "Number of brokers (default: from the file, or 3)"},
@@ -71,7 +72,12 @@ CommandSpec up_spec() {
              {.name = "listen",
               .value = value(ValueKind::text, "ADDRESS"),
               .help = "Add a listener for remote clients on this address or host name, with one "
-                      "port for each broker starting at 9094"},
+                      "port for each broker starting at 9094. It requires TLS and a password"},
+             {.name = "security",
+              .value = choice("MODE", {"strict", "open"}),
+              .help =
+                  "With strict, every port requires TLS and a login. With open, a new listener of "
+                  "--listen requires neither (default: from the file; ports on loopback are open)"},
              {.name = "kafka-home",
               .value = value(ValueKind::folder, "DIR"),
               .help = "The Kafka installation, which contains libs/*.jar (default: the one that "
@@ -96,14 +102,13 @@ CommandSpec up_spec() {
                       "if FILE would overwrite changes made since the revision in its first line)"},
              timeout("10m", "How long to wait for all nodes to be ready"),
              result_output()},
-        .examples =
-            {{"ballast up --kafka 4", "Start 3 brokers in KRaft mode"},
-             {"ballast up",
-              "Start the existing cluster, or a new one with 3 brokers and 3 ZooKeeper servers"},
-             {"ballast up --name small --brokers 1 --zookeepers 1",
-              "Start a second, small cluster"},
-             {"ballast up --listen 192.168.1.20", "Accept clients from other hosts"},
-             {"ballast up --file cluster.yaml", "Start the cluster that the file describes"}},
+        .examples = {{"ballast up",
+                      "Start the existing cluster, or a new one with 3 brokers in KRaft mode"},
+                     {"ballast up --kafka 3", "Start 3 brokers and 3 ZooKeeper servers"},
+                     {"ballast up --name small --brokers 1", "Start a second, small cluster"},
+                     {"ballast up --listen 192.168.1.20", "Accept clients from other hosts"},
+                     {"ballast up --file cluster.yaml",
+                      "Start the cluster that the file describes"}},
         .exit_codes = {
             {0, "all nodes are ready, and the declarations in --file are applied"},
             {1,

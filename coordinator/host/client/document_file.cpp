@@ -62,8 +62,10 @@ Result<DocumentFile> open_document(const std::filesystem::path& file) {
 }
 
 Result<document::Reading> read_document(const DocumentFile& file,
-                                        const document::Document* accepted) {
-    auto reading = document::read(file.text, file.path, accepted);
+                                        const document::Document* accepted,
+                                        std::string_view new_version, document::Reach reach) {
+    auto reading =
+        document::read(file.text, file.path, accepted, /*may_add_pools=*/false, new_version, reach);
     if (!reading) {
         return fail(ErrorKind::invalid, document::to_lines(reading.error()), kInvalidDocument);
     }

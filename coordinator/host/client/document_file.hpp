@@ -33,7 +33,9 @@ Result<DocumentFile> open_document(const std::filesystem::path& file);
 // Its name is empty where the file gives none. Errors: invalid with code INVALID_DOCUMENT (all
 // problems, one a line).
 Result<document::Reading> read_document(const DocumentFile& file,
-                                        const document::Document* accepted);
+                                        const document::Document* accepted,
+                                        std::string_view new_version = {},
+                                        document::Reach reach = document::Reach::unknown);
 
 // What the cluster of this name has by now; empty where there is none, or none to be read.
 std::optional<document::Document> accepted_document(const std::string& cluster);

@@ -108,6 +108,12 @@ Outcome TestCluster::ballast(const std::string& command, std::vector<std::string
 }
 
 Outcome TestCluster::up(std::vector<std::string> arguments) const {
+    // These tests use ZooKeeper unless they name a version or bring a file.
+    if (!std::filesystem::exists(folder_ / "cluster.json") &&
+        std::ranges::none_of(
+            arguments, [](const auto& word) { return word == "--kafka" || word == "--file"; })) {
+        arguments.insert(arguments.end(), {"--kafka", "3.9.2"});
+    }
     auto outcome = ballast("up", std::move(arguments));
     if (outcome.exit_code != 0) {
         std::cerr << outcome.out << outcome.err;

@@ -57,8 +57,9 @@ TEST(Document, FromKafka4OnHasNoZooKeeper) {
     const auto four = parsed("apiVersion: ballast/v1\nkafka: {version: 4.4.0}\n");
     EXPECT_FALSE(has_zookeeper(four));
     EXPECT_FALSE(has_zookeeper(parsed(to_yaml(four))));
-    EXPECT_TRUE(has_zookeeper(parsed("apiVersion: ballast/v1\n")));
-    EXPECT_FALSE(has_zookeeper(parsed("apiVersion: ballast/v1\nzookeeper: {replicas: 0}\n")))
+    EXPECT_TRUE(has_zookeeper(parsed("apiVersion: ballast/v1\nkafka: {version: 3.9.2}\n")));
+    EXPECT_FALSE(has_zookeeper(
+        parsed("apiVersion: ballast/v1\nkafka: {version: 3.9.2}\nzookeeper: {replicas: 0}\n")))
         << "Kafka 3.9 can do without";
     EXPECT_EQ(
         parsed("apiVersion: ballast/v1\nkafka: {version: 4.4.0}\ncontrollers: {replicas: 3}\n")
@@ -71,7 +72,7 @@ TEST(Document, AShortOneHasDefaults) {
     const auto document = parsed("apiVersion: ballast/v1\n");
     EXPECT_EQ(document.name, "demo");
     EXPECT_EQ(document.kafka.replicas, 3);
-    EXPECT_EQ(document.zookeeper.replicas, 3);
+    EXPECT_EQ(document.zookeeper.replicas, 0);
     EXPECT_THAT(document.kafka.storage_dirs, ElementsAre("data"));
 }
 

@@ -104,7 +104,7 @@ TEST(HandedIn, AHeapIsAsTheJvmReadsItWhereItIsNew) {
 
 TEST(HandedIn, NearMissesAreRefused) {
     EXPECT_EQ(refusals_of(with_config("log.retension.ms: 86400000")),
-              "f:2:18: kafka.config.log.retension.ms: Kafka 3.9 has no such key and "
+              "f:2:18: kafka.config.log.retension.ms: Kafka 4.4 has no such key and "
               "ignores it; did you mean log.retention.ms?");
     for (const auto& [config, meant] :
          {std::pair{"retention.ms: 1", "for the broker default, use log.retention.ms"},
@@ -158,7 +158,8 @@ TEST(HandedIn, WhatKafkaTakesIsTaken) {
           "{num.io.threads: '+8'}", "{delete.topic.enable: TRUE}", "{log.cleanup.policy: ''}",
           "{log.cleaner.io.buffer.load.factor: 9e-1}", "{inter.broker.protocol.version: 3.8-IV0}",
           "{max.connections.per.ip: 0}", "{log.cleanup.policy: 'compact, delete'}"}) {
-        EXPECT_THAT(warnings_of(std::string("kafka: {config: ") + config + "}\n"), IsEmpty())
+        EXPECT_THAT(warnings_of(std::string("kafka: {version: 3.9.2, config: ") + config + "}\n"),
+                    IsEmpty())
             << config;
     }
 }

@@ -19,7 +19,7 @@ using ::testing::StartsWith;
 constexpr const char* kHeader = "apiVersion: ballast/v1\n";
 
 Document valid_configuration(const std::string& text) {
-    const auto reading = read(text, "f");
+    const auto reading = read(text, "f", nullptr, false, "3.9.2");
     EXPECT_TRUE(reading) << to_lines(reading.error());
     return reading ? reading->document : Document{};
 }
@@ -52,7 +52,7 @@ TEST(OrdinaryInput, EverySizeCanHaveAFraction) {
 }
 
 TEST(OrdinaryInput, AFractionalHeapIsStoredInWholeMebibytes) {
-    const auto text = std::string(kHeader) + "kafka: {jvm: {heap: 1.2Gi}}\n";
+    const auto text = std::string(kHeader) + "kafka: {version: 3.9.2, jvm: {heap: 1.2Gi}}\n";
     const auto document = valid_configuration(text);
     EXPECT_THAT(to_yaml(document), HasSubstr("heap: 1228Mi\n"));
     EXPECT_EQ(revision(read_accepted(text, "f").value()), revision(document));

@@ -55,8 +55,8 @@ constexpr Wrong kListeners[] = {
      "not an absolute", "starting with /"},
     {"TokensWithoutKeys",
      "kafka:\n  listeners:\n    - {name: x, port: 9094, type: internal, authentication: "
-     "oauthbearer}\n",
-     1, "oauth.keys", "is missing", "https://"},
+     "oauthbearer}\noauth: {issuer: i, audience: a}\n",
+     5, "oauth.keys", "is missing", "https://"},
     {"TokenKeys", "oauth: {keys: /etc/keys}\n", 2, "oauth.keys", "not a URL", "https://"},
     {"ReplicationPort", "tls: {replicationPort: 9095}\n", 2, "tls.replicationPort",
      "9095 is not a valid inter-broker port", "remove it"},
