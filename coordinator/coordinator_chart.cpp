@@ -3,9 +3,11 @@
 
 #include <utility>
 
+#include "common/agent_api/at_once.hpp"
 #include "common/base/json.hpp"
 #include "common/document/pools.hpp"
 #include "coordinator/coordinator.hpp"
+#include "coordinator/plan/evidence.hpp"
 
 namespace ballast::coordinator {
 
@@ -75,6 +77,27 @@ net::awaitable<Result<Operation>> Coordinator::restore_vote(std::string node, st
 
 net::awaitable<void> Coordinator::cancel_for_chart(std::string operation) {
     (void)co_await operations_.steer(std::move(operation), OperationEvent::cancel, kByChart);
+}
+
+net::awaitable<std::vector<document::Document>> Coordinator::read_node_documents() {
+    std::vector<std::string> names;
+    for (const auto& node : keeper_.view().nodes) {
+        if (is_fresh(keeper_.view(), node.heard)) {
+            names.push_back(node.name);
+        }
+    }
+    std::vector<document::Document> documents;
+    for (const auto& name : names) {
+        auto* const agent = keeper_.agent(name);
+        if (agent == nullptr) {
+            continue;
+        }
+        const auto state = co_await agent_api::ask_desired_state(*agent, agent_api::kAnswerLimit);
+        if (auto read = document::read_accepted(state ? state->configuration : "", name)) {
+            documents.push_back(*std::move(read));
+        }
+    }
+    co_return documents;
 }
 
 }  // namespace ballast::coordinator

@@ -97,13 +97,17 @@ Result<std::vector<std::filesystem::path>> with_zookeeper(const KafkaFiles& kafk
     }
     // An image has one Kafka, in /opt/kafka, and ZooKeeper beside it.
     const auto all = kafka.home.filename() == "kafka" ? kafka.home : kafka.home.parent_path();
-    const auto folder = all.parent_path() / "zookeeper" / version;
+    // A package of Kafka 3 brings its own, because packages cannot share files.
+    std::error_code error;
+    const auto packaged = kafka.home / "zookeeper" / version;
+    const auto folder = std::filesystem::exists(packaged, error)
+                            ? packaged
+                            : all.parent_path() / "zookeeper" / version;
     std::vector<std::string> needed{"zookeeper-", "zookeeper-jute-"};
     if (has_tls) {
         needed.emplace_back("netty-handler-");
     }
     std::map<std::string, std::filesystem::path> own;  // by what stands before the version
-    std::error_code error;
     for (const auto& entry : std::filesystem::directory_iterator(folder, error)) {
         own.emplace(name_before_version(entry.path()), entry.path());
     }
@@ -111,7 +115,8 @@ Result<std::vector<std::filesystem::path>> with_zookeeper(const KafkaFiles& kafk
         if (!own.contains(part)) {
             return fail(ErrorKind::not_found,
                         fmt::format("ZooKeeper {0} is not installed on this host ({1} contains no "
-                                    "{2}*.jar); run `./quickstart --zookeeper {0} --no-up`",
+                                    "{2}*.jar); reinstall the package of Kafka 3 from a current "
+                                    "build, or run `./quickstart --zookeeper {0} --no-up`",
                                     version, folder.string(), part),
                         "ZOOKEEPER_MISSING");
         }

@@ -17,6 +17,7 @@
 #include "common/document/pools.hpp"
 #include "common/document/principals.hpp"
 #include "common/document/protocol_version.hpp"
+#include "common/document/security_mode.hpp"
 
 namespace ballast::agent {
 namespace {
@@ -85,8 +86,8 @@ Result<void> take_credentials(const JoinInputs& inputs, FileCalls& calls) {
     return {};
 }
 
-// The chart's configuration of a new cluster gets the principal mapping that the coordinator gives
-// it. Whatever else a node is given was accepted before.
+// The chart's configuration of a new cluster gets the defaults that the coordinator gives it.
+// Whatever else a node is given was accepted before.
 Result<void> take_first_document(const JoinInputs& inputs, const ClusterNodes& cluster, bool born,
                                  FileCalls& calls) {
     auto file = settled(inputs.document, inputs, born);
@@ -100,11 +101,10 @@ Result<void> take_first_document(const JoinInputs& inputs, const ClusterNodes& c
     }
     if (!born && !cluster.born_together) {
         TRY(const auto given, read_document(file));
-        const auto document = document::with_principal_mapping(given, nullptr);
-        if (document.kafka.config != given.kafka.config) {
-            file = inputs.secrets / file_name::kDocument;
-            TRY_VOID(write_file_durably(file, document::to_yaml(document), kPrivateFile, calls));
-        }
+        const auto document = document::with_principal_mapping(
+            document::as_new_cluster(given, document::Reach::network), nullptr);
+        file = inputs.secrets / file_name::kDocument;
+        TRY_VOID(write_file_durably(file, document::to_yaml(document), kPrivateFile, calls));
     }
     TRY([[maybe_unused]] const auto accepted, accept_document(inputs.folder, file, calls));
     return {};

@@ -12,6 +12,7 @@
 #include "common/document/pools.hpp"
 #include "common/document/protocol_version.hpp"
 #include "common/document/secrets.hpp"
+#include "common/document/security_mode.hpp"
 
 namespace ballast::document {
 namespace {
@@ -41,6 +42,8 @@ std::string text_of(const std::vector<Listener>& listeners) {
 Values flatten(const Document& document) {
     Values out;
     out.emplace_back("name", document.name);
+    out.emplace_back(kSecurityKey,
+                     document.mode == SecurityMode::unset ? "(default)" : to_string(document.mode));
     out.emplace_back("kafka.version", document.kafka.version);
     out.emplace_back("kafka.replicas", std::to_string(document.kafka.replicas));
     out.emplace_back("kafka.racks", "[" + join(document.kafka.racks, ", ") + "]");

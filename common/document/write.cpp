@@ -7,6 +7,7 @@
 #include "common/document/document.hpp"
 #include "common/document/listeners.hpp"
 #include "common/document/pools.hpp"
+#include "common/document/security_mode.hpp"
 #include "common/yaml/yaml.hpp"
 
 namespace ballast::document {
@@ -117,9 +118,25 @@ void write_security(std::string& out, const Security& security) {
     }
 }
 
-}  // namespace
+std::string mode_line(const char* key, SecurityMode mode) {
+    return mode == SecurityMode::unset ? "" : fmt::format("{}: {}\n", key, to_string(mode));
+}
 
-std::string to_yaml(const Document& document) {
+void write_creation(std::string& out, const Document& document) {
+    if (!has_current_defaults(document)) {
+        return;
+    }
+    const auto& created = document.created;
+    out += mode_line(kSecurityKey, document.mode);
+    out += fmt::format("created:\n  defaults: {}\n", yaml::quote(created.defaults));
+    out += created.clients_tls ? "  clientsTls: true\n" : "";
+    if (!created.clients_authentication.empty()) {
+        out += fmt::format("  clientsAuthentication: {}\n", list(created.clients_authentication));
+    }
+}
+
+// All that counts for the revision.
+std::string revised_text(const Document& document) {
     std::string out = "apiVersion: ballast/v1\n";
     out += fmt::format("name: {}\nkafka:\n  version: {}\n  replicas: {}\n  racks: {}\n",
                        yaml::quote(document.name), yaml::quote(document.kafka.version),
@@ -157,11 +174,19 @@ std::string to_yaml(const Document& document) {
     const auto healing = line("  deadBrokerAfter", document.heal_dead_broker_after) +
                          (slow.empty() ? "" : "  slowBroker:\n" + slow);
     out += healing.empty() ? "" : "healing:\n" + healing;
+    write_creation(out, document);
     return out;
 }
 
+}  // namespace
+
+std::string to_yaml(const Document& document) {
+    return revised_text(document) +
+           (has_current_defaults(document) ? "" : mode_line(kSkippedSecurityKey, document.mode));
+}
+
 std::string revision(const Document& document) {
-    return sha256_hex(to_yaml(document)).substr(0, 12);
+    return sha256_hex(revised_text(document)).substr(0, 12);
 }
 
 }  // namespace ballast::document

@@ -187,6 +187,11 @@ std::vector<DocumentOnTheWay> documents_between(const Document& from, const Docu
         }
         way.push_back(std::move(next));
     } while (document::revision(way.back().document) != end && way.size() < kMostSteps);
+    // A cluster is strict only once all that this promises holds.
+    for (std::size_t i = 0; to.mode == document::SecurityMode::strict && i + 1 < way.size(); ++i) {
+        way[i].document.mode =
+            from.mode == document::SecurityMode::strict ? document::SecurityMode::open : from.mode;
+    }
     return way;
 }
 

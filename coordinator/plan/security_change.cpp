@@ -126,9 +126,13 @@ std::vector<std::string> truststore_notes(const Document& from, const Document& 
 }
 
 bool is_less_secure(std::string_view key, const Document& from, const Document& to) {
+    const bool accepts_tokens = any_listener_accepts(to.kafka, "oauthbearer");
     return (key == "kafka.listeners" &&
             (opens_a_listener(from, to) || begins_to_expose_passwords(from, to))) ||
+           (key == "security" && from.mode == document::SecurityMode::strict) ||
            (key == "tls.replication" && !to.security.replication_tls) ||
+           (key == "oauth.issuer" && to.security.oauth_issuer.empty() && accepts_tokens) ||
+           (key == "oauth.audience" && to.security.oauth_audience.empty() && accepts_tokens) ||
            (key == "metrics.web" && to.metrics.web.empty()) ||
            (key == "tls.zookeeper" && !to.security.zookeeper_tls) ||
            (key == "kafka.config.authorizer.class.name" && has_authorizer(from) &&

@@ -78,6 +78,9 @@ class Platform {
         std::function<boost::asio::awaitable<Result<Operation>>(const document::Kafka&,
                                                                 OperationRequest)>
             scale_pools = {};
+        // The configurations on the volumes of the nodes that answer.
+        std::function<boost::asio::awaitable<std::vector<document::Document>>()> node_documents =
+            {};
     };
     // For as long as the event loop runs.
     virtual boost::asio::awaitable<void> attend(Coordinator coordinator) = 0;

@@ -1,5 +1,6 @@
 // `ballast diff` and `ballast apply`: another document for a cluster that runs.
 #include "coordinator/cli/config/apply_command.hpp"
+#include "common/document/security_mode.hpp"
 
 #include <fmt/format.h>
 
@@ -55,7 +56,11 @@ Result<NumberedDocument> wanted_document(const DocumentChoice& choice, const Clu
         tell_warnings(reading.warnings, terminal);
         wanted.document = std::move(reading.document);
         if (!wanted.document.declared.is_given) {
+            // Such a file is complete if nothing but the administrator is declared.
+            const auto implied = with_administrator(wanted.document).declared;
             wanted.document.declared = present.document.declared;
+            wanted.document.declared.is_given =
+                implied.is_given && declaration_changes(implied, present.document.declared).empty();
         }
         if (wanted.document.name.empty()) {
             wanted.document.name = present.document.name;
@@ -71,6 +76,9 @@ Result<NumberedDocument> wanted_document(const DocumentChoice& choice, const Clu
         changed.document.declared.is_given = wanted.document.declared.is_given;
         tell_warnings(changed.warnings, terminal);
         wanted.document = std::move(changed.document);
+    }
+    if (present.document.mode != document::SecurityMode::strict) {
+        wanted.document = with_administrator(std::move(wanted.document));
     }
     wanted.of = choice.against != 0 ? choice.against : wanted.of;
     return wanted;

@@ -101,6 +101,11 @@ Result<int> run_config_import(const Reader& read, const ClusterChoice& /*choice*
     if (!terminal.collects_result()) {
         terminal.write(text);
     }
+    if (has_cluster) {
+        imported.changed_defaults.emplace_back(
+            "security: on hosts, a new cluster requires TLS, a login and ACLs on every listener; "
+            "add `security: open` to keep the listeners as they are");
+    }
     print_list(terminal, "These settings were omitted:", imported.left_out);
     print_list(terminal, "The file does not set these, and Ballast's defaults differ from Kafka's:",
                imported.changed_defaults);

@@ -94,7 +94,17 @@ Result<CheckedDocument> check_document(const std::filesystem::path& file) {
     out.file = shown_name(file);
     TRY(const auto text, read_input(file));
     out.accepted = accepted_document(cluster_named_in(text));
-    auto reading = document::read(text, out.file, out.accepted ? &*out.accepted : nullptr);
+    const auto read_for = [&](document::Reach reach) {
+        return document::read(text, out.file, out.accepted ? &*out.accepted : nullptr,
+                              /*may_add_pools=*/false, {}, reach);
+    };
+    // Nothing says where a new cluster will run. On hosts, its users and ACLs need no further keys.
+    auto reading = read_for(document::Reach::loopback);
+    if (!reading) {
+        if (auto on_hosts = read_for(document::Reach::network)) {
+            reading = std::move(on_hosts);
+        }
+    }
     if (reading) {
         out.document = std::move(reading->document);
         out.warnings = std::move(reading->warnings);

@@ -111,7 +111,7 @@ Result<int> run_join(const Reader& read, const ClusterChoice& choice, Terminal& 
 
 Result<void> init_first_host(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     TRY(const auto file, open_document(read.argument()));
-    TRY(auto reading, read_document(file, nullptr));
+    TRY(auto reading, read_document(file, nullptr, {}, document::Reach::network));
     for (const auto& warning : reading.warnings) {
         print_warning(terminal, document::to_string(warning));
     }

@@ -27,6 +27,7 @@ struct UpOptions {
     int against = 0;  // the revision that a change is based on; 0: see the file's first line
     ConfirmFlags confirmed = {};
     bool allow_downgrade = false;
+    std::optional<std::string> security = {};  // "strict" or "open"
 };
 
 }  // namespace ballast::cli

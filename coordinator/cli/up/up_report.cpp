@@ -16,6 +16,13 @@ std::string next_steps_after_up(const std::string& cluster, const std::vector<No
     out += outside.empty() ? "  for clients on this host only; to allow remote clients, run "
                              "`ballast down` and then `ballast up --listen ADDRESS`\n"
                            : fmt::format("  from other hosts: {}\n", outside);
+    if (!outside.empty() && clients_listener(document.kafka).authentication.empty() &&
+        any_listener_accepts(document.kafka, "scram-sha-512")) {
+        out += fmt::format(
+            "  a client that logs in needs `ballast user create NAME{0}`, and the "
+            "files of `ballast client-config NAME --to DIR{0}`\n",
+            which);
+    }
     if (const auto clients = clients_listener(document.kafka);
         clients.tls || !clients.authentication.empty()) {
         out += fmt::format(

@@ -5,9 +5,11 @@
 #include <algorithm>
 #include <array>
 #include <cstdlib>
+#include <utility>
 
 #include "common/base/display_width.hpp"
 #include "common/document/migration.hpp"
+#include "common/document/security_mode.hpp"
 #include "common/net/address.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/host/client/document_file.hpp"
@@ -34,8 +36,19 @@ Result<WantedPlace> default_place(const ClusterIndex& index) {
 constexpr const char* kOutside = "external";
 constexpr int kOutsidePort = 9094;
 
-// A listener that stands in the document and is the same stays as it is.
-Result<void> add_outside_listener(const std::string& address, document::Document& document) {
+const document::Listener* outside_listener(const document::Document* document) {
+    if (document == nullptr) {
+        return nullptr;
+    }
+    const auto& listeners = document->kafka.listeners;
+    const auto found =
+        std::ranges::find(listeners, std::string(kOutside), &document::Listener::name);
+    return found == listeners.end() ? nullptr : &*found;
+}
+
+// A listener that the file or the cluster already has keeps its TLS and its authentication.
+Result<void> add_outside_listener(const std::string& address, document::Document& document,
+                                  const document::Document* present) {
     TRY_VOID(check_address(address));
     if (is_loopback(address) || address == "0.0.0.0" || address == "::") {
         return fail(
@@ -44,12 +57,26 @@ Result<void> add_outside_listener(const std::string& address, document::Document
                         "address at which they can reach this host (see `ip -br address`)",
                         address));
     }
+    document::Listener outside{.name = kOutside,
+                               .port = kOutsidePort,
+                               .type = "name",
+                               .advertised = with_port(address, kOutsidePort) + "+{id}"};
+    const auto* known = outside_listener(&document);
+    known = known == nullptr ? outside_listener(present) : known;
+    if (known != nullptr) {
+        outside.tls = known->tls;
+        outside.authentication = known->authentication;
+        outside.more_mechanisms = known->more_mechanisms;
+    } else if (document.mode != document::SecurityMode::open) {
+        outside = secured(std::move(outside));
+    }
     auto& listeners = document.kafka.listeners;
-    std::erase_if(listeners, [](const auto& listener) { return listener.name == kOutside; });
-    listeners.push_back({.name = kOutside,
-                         .port = kOutsidePort,
-                         .type = "name",
-                         .advertised = with_port(address, kOutsidePort) + "+{id}"});
+    if (const auto same = std::ranges::find(listeners, outside.name, &document::Listener::name);
+        same != listeners.end()) {
+        *same = std::move(outside);
+    } else {
+        listeners.push_back(std::move(outside));
+    }
     return {};
 }
 
@@ -91,7 +118,8 @@ Result<WantedPlace> choose_place(const UpOptions& options, const std::string& cl
 }
 
 Result<WantedDocument> apply_flags(const UpOptions& options, const std::string& name,
-                                   const document::Document& base) {
+                                   const document::Document& base,
+                                   const document::Document* present) {
     WantedDocument wanted{base, {}};
     auto& document = wanted.document;
     if (document.name.empty()) {
@@ -119,8 +147,26 @@ Result<WantedDocument> apply_flags(const UpOptions& options, const std::string& 
                     "migrate a ZooKeeper cluster, run `ballast migrate kraft`");
     }
     document.name = name;
+    if (options.security) {
+        const auto mode = document::parse_security_mode(*options.security);
+        if (!options.file.empty() && mode != document.mode) {
+            return fail(ErrorKind::invalid,
+                        fmt::format("--security cannot override a file: put `security: {}` into {}",
+                                    *options.security, options.file.string()));
+        }
+        document.mode = mode;
+    }
     if (options.listen) {
-        TRY_VOID(add_outside_listener(*options.listen, document));
+        TRY_VOID(add_outside_listener(*options.listen, document, present));
+    }
+    if (options.security && document.mode == document::SecurityMode::strict) {
+        document.authorization.allow_everyone = false;
+    }
+    if (options.security || options.listen || options.zookeepers) {
+        document = with_implied_security(std::move(document));
+    }
+    if (present == nullptr) {
+        document = with_administrator(std::move(document));
     }
     if (const auto problems = document::check(document); !problems.empty()) {
         return fail(ErrorKind::invalid, document::to_lines(problems), kInvalidDocument);

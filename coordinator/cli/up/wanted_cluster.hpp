@@ -32,7 +32,8 @@ struct WantedDocument {
 // The base (file, else the cluster's own document, else the defaults) with the flags applied,
 // checked as a whole. Errors: invalid.
 Result<WantedDocument> apply_flags(const UpOptions& options, const std::string& name,
-                                   const document::Document& base);
+                                   const document::Document& base,
+                                   const document::Document* present = nullptr);
 
 // Errors: refused where the folder holds things that are not a cluster's, or cannot stand in the
 // files of one (path_rules.hpp).

@@ -9,6 +9,7 @@
 #include "common/document/listener_pairs.hpp"
 #include "common/document/members.hpp"
 #include "common/document/protocol_version.hpp"
+#include "common/document/security_mode.hpp"
 #include "coordinator/host/client/document_file.hpp"
 #include "coordinator/host/install/bundle_secrets.hpp"
 #include "coordinator/host/install/journal_copy.hpp"
@@ -110,8 +111,11 @@ Result<void> read_wanted_file(const PrepareInputs& inputs, const DocumentFile& f
                               const std::string& name, BundleSource& source) {
     const auto& present = source.current;
     // What an existing cluster has accepted keeps its meaning. No file continues a migration.
-    TRY(auto reading,
-        read_document(file, present && !is_migrating(*present) ? &*present : nullptr));
+    auto known = present;
+    if (known && is_migrating(*known)) {
+        known->controllers = {};
+    }
+    TRY(auto reading, read_document(file, known ? &*known : nullptr, {}, document::Reach::network));
     auto& wanted = source.wanted = std::move(reading.document);
     wanted.name = name;
     wanted.kafka.removed.clear();
@@ -122,7 +126,7 @@ Result<void> read_wanted_file(const PrepareInputs& inputs, const DocumentFile& f
     // Until a cluster is known to have run, the file may still correct its first configuration.
     if (!present || !source.has_run) {
         wanted.security.shares_listener_settings = needs_shared_listener_settings(wanted);
-        source.bundled = wanted;
+        source.bundled = with_administrator(wanted);
         return {};
     }
     // This is how `ballast apply` reads the file.

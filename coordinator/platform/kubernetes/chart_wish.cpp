@@ -6,10 +6,15 @@
 
 #include "common/base/text.hpp"
 #include "common/cluster/version_floor.hpp"
+#include "common/document/listeners.hpp"
+#include "common/document/members.hpp"
+#include "common/document/pools.hpp"
 #include "common/document/protocol_version.hpp"
 #include "coordinator/operations/client_check.hpp"
+#include "coordinator/plan/document_steps.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/stray_rules.hpp"
+#include "coordinator/platform/kubernetes/chart_replicas.hpp"
 
 namespace ballast::coordinator {
 
@@ -65,6 +70,19 @@ OperationRequest apply_request(const document::Document& document, const std::st
 }
 
 }  // namespace
+
+document::Document wish_for(const document::Document& present, document::Document wanted,
+                            bool has_machine_racks) {
+    if (has_machine_racks) {
+        wanted.kafka.racks = present.kafka.racks;
+    }
+    wanted = with_addresses_of_other_brokers(present, std::move(wanted));
+    wanted.kafka.pools = with_heaps_of(wanted.kafka.pools, present.kafka.pools);
+    for (const auto role : scalable_roles(present, wanted)) {
+        wanted = with_replicas(std::move(wanted), role, replicas_of(present, role));
+    }
+    return at_rest(present, std::move(wanted));
+}
 
 std::optional<Notice> judge_wish(const Result<Operation>& begun, const std::string& differences,
                                  WallTime now, const ChartConsent& consent) {

@@ -46,6 +46,11 @@ class ChartWish {
     std::optional<Notice> notice_;  // what came of it
 };
 
+// Where machines say the racks, the document's count for no pod. Where brokers meet is not for the
+// chart to say, and their number no setting. Pure.
+document::Document wish_for(const document::Document& present, document::Document wanted,
+                            bool has_machine_racks);
+
 // What is to be said while changes may not begin. A missing consent is asked for at once, so that
 // the change does not fail when the window opens. Pure.
 std::optional<Notice> wait_for(const std::optional<TimeWindow>& window,

@@ -2,9 +2,14 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "common/base/files.hpp"
+#include "common/base/text.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/document/migration.hpp"
+#include "common/document/secrets.hpp"
+#include "common/document/security_mode.hpp"
 #include "coordinator/platform/kubernetes/node_sets.hpp"
 
 namespace ballast::coordinator {
@@ -18,18 +23,37 @@ Result<void> check_name(const std::string& name, const std::string& cluster,
                                                       file, name, cluster));
 }
 
+// A key that already has a literal secret may keep it, and may get another value.
+Result<void> check_no_new_secret(const document::Document& wanted,
+                                 const document::Document& accepted, const std::string& file) {
+    auto keys = document::literal_secrets(wanted);
+    const auto before = document::literal_secrets(accepted);
+    std::erase_if(keys, [&](const auto& key) { return std::ranges::count(before, key) > 0; });
+    if (keys.empty()) {
+        return {};
+    }
+    return fail(
+        ErrorKind::invalid,
+        fmt::format("{}: anyone who may read the ConfigMap can read the secret in {}. Put it "
+                    "into a Secret, list that in kafka.secrets, and refer to it as "
+                    "${{dir:/secrets/SECRET:KEY}}; for a JVM option, use KAFKA_OPTS or "
+                    "SERVER_JVMFLAGS in `env`, with secretKeyRef",
+                    file, join(keys, ", ")));
+}
+
 }  // namespace
 
 Result<ClusterFiles> read_cluster_files(const std::filesystem::path& folder,
-                                        const std::string& cluster, const ClusterFiles* accepted) {
+                                        const std::string& cluster, const ClusterFiles* accepted,
+                                        document::Reach reach) {
     TRY(const auto document, read_file(folder / file_name::kDocument));
     TRY(const auto nodes, read_file(folder / file_name::kNodes));
-    return parse_cluster_files(document, nodes, folder.string(), cluster, accepted);
+    return parse_cluster_files(document, nodes, folder.string(), cluster, accepted, reach);
 }
 
 Result<ClusterFiles> parse_cluster_files(const std::string& document, const std::string& nodes_text,
                                          const std::string& place, const std::string& cluster,
-                                         const ClusterFiles* accepted) {
+                                         const ClusterFiles* accepted, document::Reach reach) {
     const auto document_file = place + "/" + file_name::kDocument;
     const auto nodes_file = place + "/" + file_name::kNodes;
     ClusterFiles files;
@@ -37,11 +61,15 @@ Result<ClusterFiles> parse_cluster_files(const std::string& document, const std:
     const auto known = accepted == nullptr ? document::Document{}
                                            : with_replicas(accepted->document, Role::controller, 1);
     auto reading = document::read(document, document_file, accepted == nullptr ? nullptr : &known,
-                                  /*may_add_pools=*/true);
+                                  /*may_add_pools=*/true, {}, reach);
     if (!reading) {
         return fail(ErrorKind::invalid, document::to_lines(reading.error()));
     }
-    files.document = std::move(reading->document);
+    files.document = with_administrator(std::move(reading->document));
+    // With neither, the cluster exists, but what it has accepted is not known.
+    if (accepted != nullptr || reach != document::Reach::unknown) {
+        TRY_VOID(check_no_new_secret(files.document, known, document_file));
+    }
     TRY_VOID(check_name(files.document.name, cluster, document_file));
     auto nodes = parse_cluster_nodes(nodes_text);
     if (!nodes) {

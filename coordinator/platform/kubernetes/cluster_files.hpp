@@ -21,12 +21,14 @@ struct ClusterFiles {
 // places.
 Result<ClusterFiles> read_cluster_files(const std::filesystem::path& folder,
                                         const std::string& cluster,
-                                        const ClusterFiles* accepted = nullptr);
+                                        const ClusterFiles* accepted = nullptr,
+                                        document::Reach reach = document::Reach::unknown);
 
 // The same of their texts; `place` is for messages.
 Result<ClusterFiles> parse_cluster_files(const std::string& document, const std::string& nodes,
                                          const std::string& place, const std::string& cluster,
-                                         const ClusterFiles* accepted = nullptr);
+                                         const ClusterFiles* accepted = nullptr,
+                                         document::Reach reach = document::Reach::unknown);
 
 // The nodes that a cluster was born with, where the chart has them now.
 ClusterNodes settle(const ClusterNodes& born, const ClusterNodes& wanted);

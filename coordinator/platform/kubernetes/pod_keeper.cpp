@@ -82,7 +82,7 @@ net::awaitable<Result<void>> PodKeeper::begin() {
 }
 
 net::awaitable<Result<std::chrono::milliseconds>> PodKeeper::look(
-    const ClusterFiles& files, const Platform::Coordinator& coordinator) {
+    const ClusterFiles& files, const Platform::Coordinator& coordinator, bool may_be_born) {
     if (auto known = mark_) {
         CO_TRY_VOID(co_await read_mark());
         if (!mark_) {
@@ -108,7 +108,9 @@ net::awaitable<Result<std::chrono::milliseconds>> PodKeeper::look(
     }
     const bool all_there = std::ranges::all_of(
         files.nodes.nodes, [&](const ClusterNode& node) { return sets_.contains(set_of(node)); });
-    CO_TRY_VOID(co_await look_at_birth(files, coordinator));
+    if (mark_ || may_be_born) {
+        CO_TRY_VOID(co_await look_at_birth(files, coordinator));
+    }
     std::erase_if(notices_, [](const Notice& one) { return one.code == "KUBERNETES_REFUSES"; });
     notices_.insert(notices_.end(), unscaled.begin(), unscaled.end());
     co_return all_there ? kPeriod : kSoon;

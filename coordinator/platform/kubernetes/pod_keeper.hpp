@@ -51,8 +51,10 @@ class PodKeeper {
 
     // Changes what is not as it must be for a cluster that is as `files` say. When to look again.
     // It changes nothing while the mark has other nodes, whose pods need certificates first.
+    // It writes the first mark only if `may_be_born`.
     boost::asio::awaitable<Result<std::chrono::milliseconds>> look(
-        const ClusterFiles& files, const Platform::Coordinator& coordinator);
+        const ClusterFiles& files, const Platform::Coordinator& coordinator,
+        bool may_be_born = true);
 
     // As of the last look.
     const std::map<SetId, Json::Value>& sets() const { return sets_; }

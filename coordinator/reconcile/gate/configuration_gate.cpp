@@ -64,9 +64,13 @@ Document with_settings_of(const std::string& text, Document present) {
 
 Gated<document::Reading> read_wanted(const std::string& text, const Document& present,
                                      Asker asker = Asker::person) {
-    auto reading = document::read(text, "document", &present);
+    auto known = present;
+    if (asker == Asker::cluster) {  // Its text is complete, and may be from before the strict mode.
+        known.mode = document::SecurityMode::unset;
+    }
+    auto reading = document::read(text, "document", &known);
     if (!reading && asker == Asker::cluster) {
-        const auto accepted = with_settings_of(text, present);
+        const auto accepted = with_settings_of(text, known);
         reading = document::read(text, "document", &accepted);
     }
     if (!reading || !reading->document.declared.empty()) {

@@ -133,6 +133,25 @@ TEST(WantedDocumentTest, ListensWhereOtherMachinesKnowThisOne) {
     }
 }
 
+TEST(WantedDocumentTest, SecuresOnlyAnOutsideListenerThatIsNew) {
+    const auto secure = apply_flags({.listen = "a.example"}, "demo", {}).value().document;
+    ASSERT_EQ(secure.kafka.listeners.size(), 1U) << "port 9092 stays open on loopback";
+    EXPECT_TRUE(secure.kafka.listeners[0].tls);
+    EXPECT_EQ(secure.kafka.listeners[0].authentication, "scram-sha-512");
+    auto open =
+        apply_flags({.listen = "a.example", .security = "open"}, "demo", {}).value().document;
+    EXPECT_FALSE(open.kafka.listeners.at(0).tls);
+    open.mode = document::SecurityMode::unset;  // as an earlier release has stored it
+    for (const auto& base : {open, document::Document{}}) {
+        const auto again = apply_flags({.listen = "a.example"}, "demo", base, &open).value();
+        EXPECT_THAT(document::differences(open, again.document), IsEmpty());
+    }
+    const auto strict = apply_flags({.security = "strict"}, "demo", {}).value().document;
+    EXPECT_TRUE(strict.security.replication_tls);
+    EXPECT_EQ(strict.declared.users.size(), 1U);
+    EXPECT_FALSE(apply_flags({.file = "cluster.yaml", .security = "strict"}, "demo", {}));
+}
+
 TEST(NewFolder, TakesWhatABrokenOffRunLeftAndNothingElse) {
     const TemporaryFolder root;
     EXPECT_TRUE(check_new_folder({root.path() / "missing"}));

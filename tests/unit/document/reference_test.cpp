@@ -61,9 +61,9 @@ kafka:
 | `advertised` | Required unless `brokers` has all brokers; not allowed for `internal` | The `host:port` at which clients reach each broker. `{id}` is the broker ID, `{port}` is the value of `port`, and the port can be a sum like `32090+{id}`. No two brokers can advertise the same address. |
 | `brokers` | None | Entries like `{id: 0, advertised: "192.0.2.17:9094"}`, which replace `advertised` for one broker. A change restarts only that broker. |
 | `bootstrap` | None | A `host:port` that leads to any broker, such as a load balancer. The brokers' certificates name its host. |
-| `tls` | `false` | Whether the listener is encrypted. Clients must trust the cluster's CA, unless `certificates` or `tls.certificates` is set. |
+| `tls` | `false`, or `true` in a strict cluster | Whether the listener is encrypted. Clients must trust the cluster's CA, unless `certificates` or `tls.certificates` is set. |
 | `certificates` | `tls.certificates` | A directory with the certificate that this listener presents. It does not change which client certificates are trusted. |
-| `authentication` | `none` | How clients authenticate: a value from the next table, or a list of SASL mechanisms. |
+| `authentication` | `none`, or `[scram-sha-512, plain]` in a strict cluster | How clients authenticate: a value from the next table, or a list of SASL mechanisms. |
 
 | `authentication` | Also accepted | Clients present |
 |---|---|---|

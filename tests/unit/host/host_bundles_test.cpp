@@ -157,7 +157,15 @@ TEST_F(HostBundles, ANewListenerIsInTheCertificatesBeforeItIsApplied) {
         "advertised: \"broker-{id}.example.com:{port}\"}\n");
     const auto after = prepare();
     EXPECT_NE(after.at("keys/kafka-0/node.crt"), before.at("keys/kafka-0/node.crt"));
-    EXPECT_THAT(document_in(after).value().kafka.listeners, IsEmpty());
+    EXPECT_EQ(to_yaml(document_in(after).value()), to_yaml(document_in(before).value()));
+}
+
+TEST_F(HostBundles, ANewClusterIsStrictAndHasItsAdministratorInEveryFirstSet) {
+    for (int set = 0; set < 2; ++set) {
+        const auto files = prepare();
+        EXPECT_EQ(document_in(files).value().mode, document::SecurityMode::strict);
+        EXPECT_THAT(files.at("declarations.yaml"), HasSubstr("admin"));
+    }
 }
 
 TEST_F(HostBundles, ASuperUserNeedsAConsentWhileNoHostAnswers) {

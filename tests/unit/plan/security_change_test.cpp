@@ -2,6 +2,10 @@
 
 #include <gmock/gmock.h>
 
+#include "common/document/security_mode.hpp"
+#include "coordinator/plan/change_gate.hpp"
+#include "coordinator/plan/document_steps.hpp"
+
 namespace ballast::coordinator {
 namespace {
 
@@ -38,6 +42,27 @@ TEST(SecurityChange, TellsWhereMoreGetIn) {
     EXPECT_FALSE(is_less_secure(kListeners, with({}), with({kSecure})));
     EXPECT_FALSE(is_less_secure(kListeners, with({kOther}), with({})));
     EXPECT_FALSE(is_less_secure("kafka.version", with({kSecure}), with({})));
+}
+
+TEST(SecurityChange, LeavingTheStrictModeNeedsAConsentEvenIfNoSettingChanges) {
+    const auto strict = as_new_cluster(document::Document{}, document::Reach::network);
+    auto open = strict;
+    open.mode = document::SecurityMode::open;
+    const auto change = compare_documents(strict, open, {});
+    EXPECT_TRUE(change.restarts_nothing());
+    EXPECT_EQ(check_confirmed(change, {}).error().code, kLessSecurity);
+    EXPECT_TRUE(check_confirmed(compare_documents(open, strict, {}), {}));
+}
+
+TEST(SecurityChange, AnOpenClusterIsStrictOnlyAfterTheLastStep) {
+    const document::Document open;
+    document::Document wanted{.mode = document::SecurityMode::strict};
+    wanted = at_rest(open, as_change_of(open, wanted));
+    EXPECT_THAT(compare_documents(open, wanted, {}).refused, IsEmpty());
+    const auto way = documents_between(open, wanted);
+    ASSERT_EQ(way.size(), 3U);
+    EXPECT_EQ(way[1].document.mode, document::SecurityMode::unset);
+    EXPECT_EQ(to_yaml(way[2].document), to_yaml(wanted));
 }
 
 TEST(SecurityChange, TellsWhereBrokersMeetInClear) {

@@ -38,6 +38,7 @@ class KubernetesPlatformTest : public ::testing::Test {
     Result<Operation> begun_ = fail(ErrorKind::refused, "no", "NOT_WHILE_IT_RUNS");
     ClusterView view_;
     OperationBook book_;
+    std::vector<document::Document> on_volumes_;
 
     void SetUp() override {
         write("cluster.yaml", kDocument);
@@ -152,7 +153,12 @@ class KubernetesPlatformTest : public ::testing::Test {
                  .store_declarations =
                      [&](const document::Declarations& declared, ChartValues values) {
                          return store_chart_declarations(stored, declared, values);
-                     }}),
+                     },
+                 // NOLINTNEXTLINE(cppcoreguidelines-avoid-capturing-lambda-coroutines)
+                 .node_documents =
+                     [&]() -> boost::asio::awaitable<std::vector<document::Document>> {
+                     co_return on_volumes_;
+                 }}),
             [&](const std::exception_ptr&) { io.stop(); });  // The watch of its pod goes on.
         io.run();
         return words.value_or(std::vector<std::string>());

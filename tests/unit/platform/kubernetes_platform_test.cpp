@@ -32,6 +32,34 @@ TEST_F(KubernetesPlatformTest, GoesOnWithWhatTheClusterHasWhateverTheChartSays) 
                 ElementsAre(AllOf(HasSubstr("DOCUMENT_INVALID"), HasSubstr("did you mean"))));
 }
 
+class FirstMarkTest : public KubernetesPlatformTest {
+  protected:
+    // It is empty if no mark is written.
+    std::string marked_document() {
+        auto claim = test::chart_object("kafka");
+        claim["metadata"]["uid"] = "a";
+        server_.put("persistentvolumeclaims/data-demo-kafka-0", claim);
+        view_.zookeeper = {{.id = 1, .serving = true}};
+        first_words();
+        return server_.object("configmaps/demo-born")["data"]["cluster.yaml"].asString();
+    }
+};
+
+TEST_F(FirstMarkTest, ANewClusterIsStrict) {
+    EXPECT_EQ(marked_document(), "") << "no node has said what it runs";
+    on_volumes_ = {read_cluster_document(folder_).value()};
+    EXPECT_THAT(marked_document(), HasSubstr("\nsecurity: strict\n"));
+    EXPECT_THAT(read_file(folder_.root / kChartDeclarations).value(), HasSubstr("admin"));
+}
+
+TEST_F(FirstMarkTest, VolumesOfAnEarlierReleaseStayOpenWithoutTheirMark) {
+    ASSERT_TRUE(prepare());
+    const auto old = document::read_accepted(kDocument, "").value();
+    on_volumes_ = {read_cluster_document(folder_).value(), old};
+    EXPECT_EQ(marked_document(), document::to_yaml(old));
+    EXPECT_THAT(applied_, IsEmpty());
+}
+
 TEST_F(KubernetesPlatformTest, AdoptsTheListenersOfASwitchThatItsRestoredStateHasMissed) {
     be_born();
     const auto chart = std::string(kDocument) + "tls: {replication: true}\n";
@@ -242,6 +270,25 @@ TEST_F(KubernetesPlatformTest, ClosesTheBudgetOfARoleThatItKnowsNothingOf) {
     server_.put("poddisruptionbudgets/demo-kafka", budget);
     EXPECT_THAT(first_words(), IsEmpty());
     EXPECT_EQ(server_.object("poddisruptionbudgets/demo-kafka")["spec"]["maxUnavailable"], 0);
+}
+
+TEST_F(KubernetesPlatformTest, RefusesOnlyANewLiteralSecret) {
+    const auto read_with = [&](const std::string& kafka, const ClusterFiles* accepted,
+                               document::Reach reach = document::Reach::unknown) {
+        write("cluster.yaml", "apiVersion: ballast/v1\nname: demo\nkafka: {replicas: 1, " + kafka +
+                                  "}\nzookeeper: {replicas: 1}\n");
+        return read_cluster_files(root_.path(), "demo", accepted, reach);
+    };
+    const std::string old = "config: {my.password: hunter2}";
+    const auto created = read_with(old, nullptr, document::Reach::network);
+    ASSERT_FALSE(created);
+    EXPECT_THAT(created.error().message,
+                AllOf(HasSubstr("my.password"), Not(HasSubstr("hunter2"))));
+    const auto existing = read_with(old, nullptr).value();
+    EXPECT_TRUE(read_with("config: {my.password: rotated, num.io.threads: 9}", &existing));
+    EXPECT_TRUE(read_with("config: {other.password: '${dir:/secrets/a:b}'}", &existing));
+    EXPECT_FALSE(read_with("config: {other.password: hunter2}", &existing));
+    EXPECT_FALSE(read_with("jvm: {options: [-Dstore.password=hunter2]}", &existing));
 }
 
 TEST_F(KubernetesPlatformTest, EncryptsALiteralSecretThatAnEarlierReleaseLeftInTheMark) {
