@@ -9,7 +9,7 @@ release_disk() {
   local code=$?
   fsfreeze --unfreeze "$disk" 2>/dev/null || true
   chattr -i "$disk" 2>/dev/null || true
-  umount --lazy "$disk" 2>/dev/null || true
+  umount --lazy "$disk" "$nodes/../coordinator" 2>/dev/null || true
   jobs -p | xargs -r kill 2>/dev/null || true
   return "$code"
 }
