@@ -27,6 +27,7 @@ constexpr std::string_view kDefaultMinor = "3.9";
 constexpr std::array kOfPlugIns{
     ConfigKey{"allow.everyone.if.no.acl.found", "boolean", "", ""},
     ConfigKey{"authorizer.zookeeper.*", "string", "", ""},
+    ConfigKey{"ballast.environment.file", "string", "", ""},
     ConfigKey{"ballast.principal.mapping", "string", "strict|legacy", ""},
     ConfigKey{"kafka.csv.metrics.*", "string", "", ""},
     ConfigKey{"metrics.context.*", "string", "", ""},

@@ -26,7 +26,39 @@ constexpr std::array<std::string_view, 8> kOfZooKeeper{
     "ZK_SERVER_HEAP",    "SERVER_JVMFLAGS",
     "JVMFLAGS",          "LD_LIBRARY_PATH"};
 
+constexpr auto kOfWorkloads =
+    std::to_array<std::string_view>({"AWS_CONFIG_FILE",
+                                     "AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE",
+                                     "AWS_CONTAINER_CREDENTIALS_FULL_URI",
+                                     "AWS_CONTAINER_CREDENTIALS_RELATIVE_URI",
+                                     "AWS_DEFAULT_REGION",
+                                     "AWS_EC2_METADATA_DISABLED",
+                                     "AWS_PROFILE",
+                                     "AWS_REGION",
+                                     "AWS_ROLE_ARN",
+                                     "AWS_ROLE_SESSION_NAME",
+                                     "AWS_SHARED_CREDENTIALS_FILE",
+                                     "AWS_STS_REGIONAL_ENDPOINTS",
+                                     "AWS_WEB_IDENTITY_TOKEN_FILE",
+                                     "AZURE_AUTHORITY_HOST",
+                                     "AZURE_CLIENT_CERTIFICATE_PATH",
+                                     "AZURE_CLIENT_ID",
+                                     "AZURE_FEDERATED_TOKEN_FILE",
+                                     "AZURE_TENANT_ID",
+                                     "GOOGLE_APPLICATION_CREDENTIALS",
+                                     "GOOGLE_CLOUD_PROJECT",
+                                     "HTTP_PROXY",
+                                     "HTTPS_PROXY",
+                                     "NO_PROXY",
+                                     "http_proxy",
+                                     "https_proxy",
+                                     "no_proxy"});
+
 }  // namespace
+
+std::span<const std::string_view> workload_variables() {
+    return kOfWorkloads;
+}
 
 std::span<const std::string_view> jvm_variables(Role role) {
     return ByRole<std::span<const std::string_view>>{

@@ -20,6 +20,10 @@ Variables own_environment();
 
 std::span<const std::string_view> jvm_variables(Role role);
 
+// These tell a plugin its cloud role and its proxy. They name files and addresses instead of keys.
+// They are passed on but not stored, because a proxy's URL can contain a password.
+std::span<const std::string_view> workload_variables();
+
 // What counts for a start, of the variables above: the one that is set, else the one that the node
 // had; one that is set to nothing but blanks takes that away.
 Variables merge_variables(Role role, const Variables& environment, const Variables& kept);

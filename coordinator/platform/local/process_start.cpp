@@ -15,6 +15,7 @@
 #include "common/base/clock.hpp"
 #include "common/base/files.hpp"
 #include "common/base/text.hpp"
+#include "common/jvm_options/variables.hpp"
 #include "coordinator/platform/local/process_socket.hpp"
 #include "coordinator/platform/local/processes.hpp"
 
@@ -165,7 +166,7 @@ std::vector<std::string> without_secrets(const char* const* environment) {
         const std::string name = to_upper(entry.substr(0, entry.find('=')));
         const bool secret = std::ranges::any_of(
             kSecretWords, [&](std::string_view word) { return name.contains(word); });
-        if (!secret) {
+        if (!secret || std::ranges::count(workload_variables(), name) > 0) {
             kept.emplace_back(entry);
         }
     }

@@ -82,7 +82,7 @@ class SystemProcesses final : public Processes {
 };
 
 // The entries of an environment ("NAME=value") that a node may see: none whose name looks like a
-// secret's (PASSWORD, TOKEN, ...).
+// secret's (PASSWORD, TOKEN, ...), except for workload_variables().
 std::vector<std::string> without_secrets(const char* const* environment);
 
 }  // namespace ballast

@@ -121,9 +121,12 @@ TEST(Detached, IsTerminatedByIdentityOnly) {
 }
 
 TEST(Environment, LosesWhatLooksLikeASecret) {
-    const char* environment[] = {"PATH=/bin",      "KAFKA_OPTS=-Dx=y", "db_password=x",
-                                 "GITHUB_TOKEN=x", "AWS_SECRET_KEY=x", nullptr};
-    EXPECT_THAT(without_secrets(environment), ElementsAre("PATH=/bin", "KAFKA_OPTS=-Dx=y"));
+    const char* environment[] = {
+        "PATH=/bin",      "KAFKA_OPTS=-Dx=y", "db_password=x",
+        "GITHUB_TOKEN=x", "AWS_SECRET_KEY=x", "AWS_WEB_IDENTITY_TOKEN_FILE=/t",
+        nullptr};
+    EXPECT_THAT(without_secrets(environment),
+                ElementsAre("PATH=/bin", "KAFKA_OPTS=-Dx=y", "AWS_WEB_IDENTITY_TOKEN_FILE=/t"));
 }
 
 class FindInit : public ::testing::Test {

@@ -172,7 +172,7 @@ TEST_F(PrepareStart, TheJvmGetsOnlyNamedVariables) {
                            {"KAFKA_OPTS", "-Dx=y"},
                            {"CLASSPATH", "/evil.jar"}};
     const auto out = prepared();
-    EXPECT_THAT(out.environment, ElementsAre("PATH=/bin", "HOME=/root", "TZ=UTC"));
+    EXPECT_THAT(out.environment, ElementsAre("HOME=/root", "PATH=/bin", "TZ=UTC"));
     EXPECT_THAT(out.argv, Contains("-Dx=y"));
 }
 
