@@ -90,6 +90,22 @@ Result<BackupSchedule> parse_backup_schedule(const Json::Value& json) {
                           std::move(passphrase)};
 }
 
+Result<void> check_schedule_encrypts(const BackupSchedule& wanted, const BackupSchedule& present,
+                                     bool unencrypted) {
+    if (unencrypted && !wanted.passphrase.empty()) {
+        return fail(ErrorKind::invalid, "/unencrypted: must not be true beside a passphrase");
+    }
+    if (!wanted.is_unencrypted() || unencrypted ||
+        (present.is_unencrypted() && present.directory / "" == wanted.directory / "")) {
+        return {};
+    }
+    return fail(
+        ErrorKind::refused,
+        "backups contain the CA key, passwords and API tokens: encrypt them with "
+        "--passphrase-file, or pass --unencrypted (`passphrase` or `unencrypted` in the API)",
+        "PASSPHRASE_REQUIRED");
+}
+
 Result<BackupSchedule> read_backup_schedule(const ClusterFolder& folder) {
     const auto text = read_file(folder.root / kBackupScheduleFile);
     if (!text) {

@@ -18,10 +18,16 @@ struct BackupSchedule {
     std::chrono::seconds period{0};
     int keep = 0;
     std::string passphrase;
+
+    bool is_unencrypted() const { return !directory.empty() && passphrase.empty(); }
 };
 
 // Errors: invalid, with the member.
 Result<BackupSchedule> parse_backup_schedule(const Json::Value& json);
+// Only the flag `unencrypted` lets a schedule begin to write unencrypted backups to a directory.
+// Errors: invalid, refused (PASSPHRASE_REQUIRED).
+Result<void> check_schedule_encrypts(const BackupSchedule& wanted, const BackupSchedule& present,
+                                     bool unencrypted);
 // Errors: invalid, io.
 Result<BackupSchedule> read_backup_schedule(const ClusterFolder& folder);
 

@@ -33,7 +33,13 @@ Result<AdminAnswer> get_backup_schedule(const AdminCluster& cluster,
 }
 
 Result<AdminAnswer> put_backup_schedule(const AdminCluster& cluster, const AdminRequest& request) {
-    TRY(const auto schedule, parse_backup_schedule(request.body));
+    TRY(const bool unencrypted, JsonView(request.body).boolean_or("unencrypted", false));
+    // The flag is not stored, because 0.4.0 cannot read a schedule that has it.
+    auto stored = request.body;
+    if (stored.isObject()) {
+        stored.removeMember("unencrypted");
+    }
+    TRY(const auto schedule, parse_backup_schedule(stored));
     if (!schedule.directory.empty()) {
         if (runs_in_pods(cluster.folder)) {
             return fail(ErrorKind::refused,
@@ -45,11 +51,13 @@ Result<AdminAnswer> put_backup_schedule(const AdminCluster& cluster, const Admin
     }
     {
         TRY(const auto lock, lock_state(cluster.folder));
-        TRY_VOID(
-            store_private_file(cluster.folder.root / kBackupScheduleFile, to_json(request.body)));
+        TRY_VOID(check_schedule_encrypts(
+            schedule, read_backup_schedule(cluster.folder).value_or(BackupSchedule{}),
+            unencrypted));
+        TRY_VOID(store_private_file(cluster.folder.root / kBackupScheduleFile, to_json(stored)));
     }
     TRY(auto answer, get_backup_schedule(cluster, request));
-    if (!schedule.directory.empty() && is_null_member(request.body, "passphrase")) {
+    if (schedule.is_unencrypted() && is_null_member(request.body, "passphrase")) {
         answer.body["warnings"].append(
             "/passphrase is null, so the backups, which contain the CA key, are not encrypted");
     }

@@ -112,8 +112,13 @@ Result<void> create_backup(const Reader& read, const ClusterChoice& choice, Term
     TRY_VOID(read.argument() == "-"
                  ? check_standard_output(read, terminal)
                  : check_backup_file(read.argument(), folder, read.flag("overwrite")));
-    TRY(const auto passphrase, read_passphrase(read));
-    TRY_VOID(check_new_passphrase(passphrase));
+    TRY(const auto passphrase, read_new_passphrase(read));
+    if (passphrase.empty() && !read.flag("unencrypted")) {
+        return fail(ErrorKind::refused,
+                    "a backup contains keys, passwords and API tokens: encrypt it with "
+                    "--passphrase-file, or pass --unencrypted",
+                    "PASSPHRASE_REQUIRED");
+    }
     const CoordinatorGet get = [&folder](const std::string& path) -> Result<Json::Value> {
         TRY(const auto coordinator, find_coordinator(folder));
         return ask_coordinator(coordinator, {.target = path});
@@ -155,6 +160,7 @@ CommandSpec backup_spec() {
         .arguments = {{.value = value(ValueKind::file, "FILE"),
                        .help = "The file to create, or - for standard output"}},
         .options = {passphrase_file_option("Encrypt the backup with the passphrase in this file"),
+                    unencrypted_option(),
                     {.name = "overwrite", .value = flag(), .help = "Replace FILE if it exists"},
                     {.name = "without-journal",
                      .value = flag(),
@@ -167,7 +173,8 @@ CommandSpec backup_spec() {
             {1, "the backup could not be written or is incomplete, or the cluster does not exist"},
             {3, "the coordinator has the journal and is unreachable"},
             {4,
-             "refused: FILE exists, an operation is running, or the cluster runs in "
+             "refused: no passphrase is given, FILE exists, an operation is running, or the "
+             "cluster runs in "
              "Kubernetes"}}};
 }
 

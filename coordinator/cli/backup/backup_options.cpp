@@ -4,12 +4,19 @@
 
 #include "common/base/files.hpp"
 #include "coordinator/cli/frame/command_specs.hpp"
+#include "coordinator/state/backup_file.hpp"
 #include "coordinator/state/helm_release.hpp"
 
 namespace ballast::cli {
 
 OptionSpec passphrase_file_option(std::string_view help) {
     return {.name = "passphrase-file", .value = value(ValueKind::file, "FILE"), .help = help};
+}
+
+OptionSpec unencrypted_option() {
+    return {.name = "unencrypted",
+            .value = flag(),
+            .help = "Write the CA key and all passwords without encryption"};
 }
 
 Result<std::string> read_passphrase(const Reader& read) {
@@ -27,6 +34,15 @@ Result<std::string> read_passphrase(const Reader& read) {
         return fail(ErrorKind::invalid, fmt::format("{} contains no passphrase", *file));
     }
     return text;
+}
+
+Result<std::string> read_new_passphrase(const Reader& read) {
+    if (read.flag("unencrypted") && read.text("passphrase-file")) {
+        return fail(ErrorKind::invalid, "give either --passphrase-file or --unencrypted");
+    }
+    TRY(auto passphrase, read_passphrase(read));
+    TRY_VOID(check_new_passphrase(passphrase));
+    return passphrase;
 }
 
 Result<void> check_not_in_kubernetes(const ClusterFolder& folder, bool restores) {

@@ -15,7 +15,8 @@ namespace {
 Result<Json::Value> read_or_set_schedule(const Reader& read, const ClusterChoice& choice) {
     const bool has_directory = !read.all_arguments().empty();
     if (has_directory ? read.flag("off")
-                      : read.text("every") || read.text("keep") || read.text("passphrase-file")) {
+                      : read.text("every") || read.text("keep") || read.text("passphrase-file") ||
+                            read.flag("unencrypted")) {
         return fail(ErrorKind::invalid,
                     "give DIR with all its options to set the schedule, or --off alone");
     }
@@ -31,7 +32,10 @@ Result<Json::Value> read_or_set_schedule(const Reader& read, const ClusterChoice
     if (const auto keep = read.integer("keep")) {
         body["keep"] = *keep;
     }
-    TRY(body["passphrase"], read_passphrase(read));
+    TRY(body["passphrase"], read_new_passphrase(read));
+    if (read.flag("unencrypted")) {
+        body["unencrypted"] = true;
+    }
     return call_admin(choice, {.method = "PUT", .path = "/v1/backup-schedule", .body = body});
 }
 
@@ -90,16 +94,19 @@ std::vector<CommandSpec> backup_schedule_rows() {
                       .value = integer("N", 1, 1000),
                       .help = "Number of backups to keep (default: 14)"},
                      passphrase_file_option("Encrypt the backups with the passphrase in this file"),
+                     unencrypted_option(),
                      {.name = "off",
                       .value = flag(),
                       .help = "Write no more backups; existing ones stay"},
                      result_output()},
-         .examples = {{"ballast coordinator backups /mnt/backups --every 6h",
+         .examples = {{"ballast coordinator backups /mnt/backups --every 6h --passphrase-file "
+                       "passphrase.txt",
                        "Write four backups a day"}},
-         .exit_codes = {
-             {0, "the schedule was shown or set"},
-             {3, "the coordinator is unreachable"},
-             {4, "refused: the coordinator cannot use the directory, or runs in Kubernetes"}}}};
+         .exit_codes = {{0, "the schedule was shown or set"},
+                        {3, "the coordinator is unreachable"},
+                        {4,
+                         "refused: no passphrase is given, or the coordinator cannot use the "
+                         "directory or runs in Kubernetes"}}}};
 }
 
 }  // namespace ballast::cli

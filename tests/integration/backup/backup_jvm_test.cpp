@@ -44,7 +44,7 @@ TEST_F(BackedUpBroker, KeepsRunningWhileTheCoordinatorIsRestored) {
     const auto before = observe();
     ASSERT_NE(before.front(), "0") << cluster().node("kafka-0");
     EXPECT_THAT(operations(), HasSubstr("DONE"));
-    EXPECT_THAT(run(0, "backup", {backup}), HasSubstr("contains the CA key"));
+    EXPECT_THAT(run(0, "backup", {backup, "--unencrypted"}), HasSubstr("contains the CA key"));
     EXPECT_THAT(run(4, "restore", {backup}), HasSubstr("the coordinator is running"));
 
     const auto init = parse_json(read_file(folder / "coordinator/run/init.json").value()).value();

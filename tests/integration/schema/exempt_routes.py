@@ -52,7 +52,7 @@ def examples():
         "GET /v1/acls": {},
         "POST /v1/plan/acls/remove": {"body": ACLS},
         "POST /v1/acls/remove": {"body": ACLS},
-        "PUT /v1/backup-schedule": {"body": {"directory": str(pathlib.Path.cwd())}},
+        "PUT /v1/backup-schedule": {"body": {"directory": str(pathlib.Path.cwd()), "unencrypted": True}},
         "GET /v1/backup-schedule": {},
         "POST /v1/certificates/operator": {"body": {"signing_request": signing_request()}},
         "GET /v1/client-config": {"query": {"listener": "clients", "format": "kcat"}},

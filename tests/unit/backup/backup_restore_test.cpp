@@ -152,16 +152,33 @@ TEST_F(BackupAndRestore, CommandsRestoreAnEncryptedBackupInTheMiddleOfACaRotatio
 }
 
 TEST_F(BackupAndRestore, BackupOverwritesNothingUnaskedAndAvoidsTerminals) {
-    ASSERT_EQ(ballast({"backup", file_}), 0) << screen_.err;
-    EXPECT_THAT(screen_.err, HasSubstr("not encrypted and contains the CA key"));
-    EXPECT_EQ(ballast({"backup", file_}), 4);
-    EXPECT_EQ(ballast({"backup", file_, "--overwrite"}), 0);
-    EXPECT_EQ(ballast({"backup", root_.path(), "--overwrite"}), 4);
-    EXPECT_EQ(ballast({"backup", folder_.root / "inside"}), 4);
-    EXPECT_EQ(ballast({"backup", "-"}, test::kColourTerminal), 4);
+    EXPECT_EQ(ballast({"backup", "-"}), 4);
     EXPECT_EQ(screen_.out, "");
-    EXPECT_EQ(ballast({"backup", "-"}), 0);
+    EXPECT_EQ(ballast({"backup", file_}), 4);
+    EXPECT_THAT(screen_.err, AllOf(HasSubstr("--passphrase-file"), HasSubstr("--unencrypted")));
+    EXPECT_EQ(ballast({"backup", file_, "--unencrypted", "--passphrase-file", "a"}), 2);
+    EXPECT_FALSE(fs::exists(file_));
+    ASSERT_EQ(ballast({"backup", file_, "--unencrypted"}), 0) << screen_.err;
+    EXPECT_THAT(screen_.err, HasSubstr("not encrypted and contains the CA key"));
+    EXPECT_EQ(ballast({"backup", file_, "--unencrypted"}), 4);
+    EXPECT_EQ(ballast({"backup", file_, "--overwrite", "--unencrypted"}), 0);
+    EXPECT_EQ(ballast({"backup", root_.path(), "--overwrite", "--unencrypted"}), 4);
+    EXPECT_EQ(ballast({"backup", folder_.root / "inside", "--unencrypted"}), 4);
+    EXPECT_EQ(ballast({"backup", "-", "--unencrypted"}, test::kColourTerminal), 4);
+    EXPECT_EQ(screen_.out, "");
+    EXPECT_EQ(ballast({"backup", "-", "--unencrypted"}), 0);
     EXPECT_TRUE(decode_backup(screen_.out, ""));
+}
+
+TEST_F(BackupAndRestore, AnOldScheduleDoesNotEndTheEncryption) {
+    put("pki/backup-schedule.json", R"({"directory": "/mnt"})");
+    ASSERT_EQ(ballast({"backup", file_, "--unencrypted"}), 0) << screen_.err;
+    const std::string encrypted = R"({"directory": "/mnt", "passphrase": "correct horse battery"})";
+    put("pki/backup-schedule.json", encrypted);
+    fs::remove(folder_.root / "coordinator/token");
+    ASSERT_EQ(ballast({"restore", file_, "--yes"}), 0) << screen_.err;
+    EXPECT_TRUE(state().contains("coordinator/token"));
+    EXPECT_EQ(state().at("pki/backup-schedule.json"), encrypted);
 }
 
 TEST_F(BackupAndRestore, InKubernetesBothNameTheKubectlCommand) {
