@@ -11,6 +11,7 @@
 #include "common/document/listener_pairs.hpp"
 #include "common/document/listeners.hpp"
 #include "common/document/principals.hpp"
+#include "common/document/security_mode.hpp"
 #include "common/document/tls_settings.hpp"
 
 namespace ballast::document {
@@ -22,6 +23,8 @@ constexpr std::array<std::string_view, 4> kReplacedStoreKeys{
 constexpr std::array<std::string_view, 6> kConflictingStoreKeys{
     "ssl.key.password",      "ssl.keystore.certificate.chain", "ssl.keystore.key",
     "ssl.keystore.password", "ssl.truststore.certificates",    "ssl.truststore.password"};
+
+constexpr std::string_view kLegacyMappingCode = "LEGACY_PRINCIPAL_MAPPING";
 
 class SecurityReview {
   public:
@@ -55,12 +58,14 @@ class SecurityReview {
 
     const std::vector<Problem>& errors() const { return errors_; }
     const std::vector<Problem>& warnings() const { return warnings_; }
+    const std::vector<Leak>& leaks() const { return leaks_; }
 
   private:
     const Kafka& written_;
     Document document_;  // It has the settings that a pair of listeners shares.
     std::vector<Problem> errors_;
     std::vector<Problem> warnings_;
+    std::vector<Leak> leaks_;
 
     std::string path(std::string_view key) const {
         return "kafka.config." + written_listener_key(written_, std::string(key));
@@ -142,11 +147,14 @@ class SecurityReview {
 
     void check_mechanism(const Listener& listener) {
         if (listener.authentication == "plain" && !listener.tls) {
-            add(warnings_, "kafka.listeners",
-                fmt::format("listener {} uses SASL/PLAIN without TLS, so passwords cross the "
-                            "network in plaintext",
-                            listener.name),
-                "add tls: true");
+            leaks_.push_back({.code = "PLAIN_WITHOUT_TLS",
+                              .key = "kafka.listeners",
+                              .message = fmt::format(
+                                  "listener {} uses SASL/PLAIN without TLS, so passwords cross the "
+                                  "network in plaintext",
+                                  listener.name),
+                              .hint = "add `tls: true` to it, or use scram-sha-512 instead",
+                              .listener = listener});
         }
         if (const auto entry = sasl_setting(listener, "sasl.jaas.config")) {
             add(warnings_, path(entry->key),
@@ -184,15 +192,29 @@ class SecurityReview {
             const auto ours = fmt::format("oauth.{}", claim);
             check_replaced(expected, ours, value);
             const auto allowed = sasl_setting(listener, unverified);
-            if (requires_oauth_claims() && value.empty() && !sasl_setting(listener, expected) &&
-                !sasl_setting(listener, "sasl.oauthbearer.jwt.validator.class") &&
-                (!allowed || to_lower(allowed->value) != "true")) {
+            if (!value.empty() || sasl_setting(listener, expected) ||
+                sasl_setting(listener, "sasl.oauthbearer.jwt.validator.class") ||
+                (allowed && to_lower(allowed->value) == "true")) {
+                continue;
+            }
+            const auto hint =
+                fmt::format("set {2} to the {0} of your tokens; to accept any {0}, set {1} to true",
+                            claim, path(unverified), ours);
+            if (requires_oauth_claims()) {
                 add(errors_, ours,
                     "is missing: from Kafka 4.4 on, a broker with an OAuth listener does not start "
                     "without it",
-                    fmt::format(
-                        "set it to the {0} of your tokens; to accept any {0}, set {1} to true",
-                        claim, path(unverified)));
+                    hint);
+            } else {
+                leaks_.push_back(
+                    {.code = "OAUTH_UNVERIFIED",
+                     .key = ours,
+                     .message = fmt::format(
+                         "listener {} expects no {}, so it can accept tokens that are meant "
+                         "for another service",
+                         listener.name, claim),
+                     .hint = hint,
+                     .listener = listener});
             }
         }
     }
@@ -227,11 +249,18 @@ class SecurityReview {
             add(warnings_, path(rules->key),
                 "has no effect: this cluster keeps the legacy mapping of client certificates",
                 hint);
-        } else {
-            add(warnings_, "tls.certificates",
-                "this cluster keeps the legacy mapping of client certificates: those with several "
-                "CNs, or with a comma in the CN, can map to the same principal",
-                hint);
+        }
+        // The certificates of Ballast's own CA have one plain CN.
+        if (!document_.security.certificates.empty()) {
+            leaks_.push_back({.code = kLegacyMappingCode,
+                              .key = "tls.certificates",
+                              .message = fmt::format(
+                                  "listener {} has the legacy mapping of client certificates: "
+                                  "those with several "
+                                  "CNs, or with a comma in the CN, can map to the same principal",
+                                  listener.name),
+                              .hint = hint,
+                              .listener = listener});
         }
     }
 
@@ -261,7 +290,26 @@ class SecurityReview {
     }
 };
 
+// A listener of an earlier release keeps its leak. It may also return to it, with the consent that
+// any weaker setting needs, because closing the leak may have locked its clients out.
+bool is_inherited(const Leak& leak, const Document& document, const Document* accepted) {
+    if (has_current_defaults(document)) {
+        return false;
+    }
+    if (accepted == nullptr) {  // It is imported, or its cluster has lost the stored one.
+        return true;
+    }
+    const auto& listeners = accepted->kafka.listeners;
+    const auto before = std::ranges::find(listeners, leak.listener.name, &Listener::name);
+    return (before != listeners.end() && accepts(*before, leak.listener.authentication)) ||
+           (leak.code == kLegacyMappingCode && has_legacy_mapping(*accepted));
+}
+
 }  // namespace
+
+std::vector<Leak> find_leaks(const Document& document) {
+    return SecurityReview(document, document.security.shares_listener_settings).leaks();
+}
 
 void review_security(const Document& document, const Document* accepted, Findings& refused,
                      Findings& warnings) {
@@ -276,6 +324,10 @@ void review_security(const Document& document, const Document* accepted, Finding
             return old.key == error.key && old.message == error.message;
         });
         (stood ? warnings : refused).add(error.key, error.message, error.hint);
+    }
+    for (const auto& leak : review.leaks()) {
+        (is_inherited(leak, document, accepted) ? warnings : refused)
+            .add(leak.key, leak.message, leak.hint);
     }
     for (const auto& warning : review.warnings()) {
         warnings.add(warning.key, warning.message, warning.hint);

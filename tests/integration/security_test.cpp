@@ -34,7 +34,7 @@ zookeeper: {{replicas: 1, jvm: {{heap: 128Mi}}}}
 authorization: {{superUsers: [ann]}}
 tls: {{replication: true}}
 kerberos: {{realm: {realm}, kdc: ["{kdc}"], keytab: "{folder}/{{node}}.keytab"}}
-oauth: {{keys: "file://{folder}/keys.json", audience: orders}}
+oauth: {{keys: "file://{folder}/keys.json", issuer: "https://login", audience: orders}}
 )";
 
 class Security : public ::testing::Test {

@@ -82,7 +82,7 @@ TEST(SecurityReview, IsSilentAboutWhatWorks) {
              text(kTls, "ssl.cipher.suites: TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384"),
              text(kTls, "ssl.cipher.suites: 'TLS_RSA_WITH_AES_128_CBC_SHA,TLS_AES_128_GCM_SHA256'"),
              text(kMtls, "ssl.client.auth: required", kOwnCa),
-             text(kTokens, "", kOnlyKeys, "4.3.2"),
+             text(kTokens, "", "oauth: {keys: 'https://a/k', issuer: a, audience: b}\n", "4.3.2"),
              text(kTokens,
                   "sasl.oauthbearer.allow.unverified.issuer: true, "
                   "listener.name.x.sasl.oauthbearer.expected.audience: a",
