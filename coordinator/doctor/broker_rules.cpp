@@ -40,6 +40,14 @@ bool has_racks(const AuditFacts& facts) {
                                [](const auto& broker) { return !broker.rack.empty(); });
 }
 
+// A KRaft controller applies its own defaults to a new topic, so the unset default of a broker that
+// is no controller says nothing, unless that broker creates topics automatically.
+bool default_counts(const Settings& broker, std::string_view key) {
+    return (key != "default.replication.factor" && key != "num.partitions") || broker.is_set(key) ||
+           trim(broker.text("process.roles")) != "broker" ||
+           broker.text("auto.create.topics.enable") == "true";
+}
+
 Subjects differing_settings(const AuditFacts& facts) {
     Subjects found;
     for (const auto* const key :
@@ -48,9 +56,13 @@ Subjects differing_settings(const AuditFacts& facts) {
           "log.retention.bytes", "log.cleanup.policy", "auto.create.topics.enable",
           "unclean.leader.election.enable", "inter.broker.protocol.version",
           "authorizer.class.name", "offsets.retention.minutes"}) {
-        if (std::ranges::any_of(facts.brokers, [&](const auto& broker) {
-                return broker.second.text(key) != facts.brokers.begin()->second.text(key);
-            })) {
+        std::set<std::string_view> values;
+        for (const auto& [id, broker] : facts.brokers) {
+            if (default_counts(broker, key)) {
+                values.insert(broker.text(key));
+            }
+        }
+        if (values.size() > 1) {
             found.emplace_back(key);
         }
     }
@@ -202,7 +214,8 @@ std::vector<AuditRule> broker_rules() {
          "New topics get one replica unless their creator asks for more.",
          "Set default.replication.factor=3 on the brokers and on dedicated controllers.",
          brokers_where([](const Settings& broker) {
-             return broker.number("default.replication.factor", 3) == 1;
+             return broker.number("default.replication.factor", 3) == 1 &&
+                    default_counts(broker, "default.replication.factor");
          })},
         {"INTERNAL_DEFAULT_ONE_REPLICA", warning,
          "The topics for offsets or transactions are created with one replica.",

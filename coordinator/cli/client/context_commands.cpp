@@ -248,7 +248,12 @@ std::optional<int> run_in_context(const Invocation& invocation, std::span<const 
     const std::string name = !invocation.name.empty() ? invocation.name
                              : preset == nullptr      ? ""
                                                       : preset;
-    if (name.empty() || !invocation.dir.empty() || invocation.arguments.command->ignores_context) {
+    const auto& arguments = invocation.arguments;
+    const bool examines_other_cluster =
+        arguments.command->path == "doctor" && (arguments.options.contains("bootstrap-server") ||
+                                                arguments.options.contains("command-config"));
+    if (name.empty() || !invocation.dir.empty() || arguments.command->ignores_context ||
+        examines_other_cluster) {
         return std::nullopt;
     }
     const auto contexts = own_contexts();

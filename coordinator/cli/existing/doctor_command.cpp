@@ -5,7 +5,7 @@
 #include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
-#include "coordinator/cli/client/bootstrap.hpp"
+#include "coordinator/cli/client/broker_access.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/existing/connection_options.hpp"
@@ -192,22 +192,27 @@ Result<coordinator::DirectCluster::Options> doctor_connection(const Reader& read
         return options;
     }
     const auto folder = find_cluster(choice.name, choice.dir);
-    if (!folder) {
+    if (!folder && choice.dir.empty()) {
         return fail(ErrorKind::invalid,
                     "name a broker with --bootstrap-server HOST:PORT, or select a cluster that has "
                     "a directory on this host with --name");
     }
-    if (is_attached(*folder)) {
+    if (folder && is_attached(*folder)) {
         TRY(auto attachment, coordinator::read_attachment(*folder));
         attachment.connection.allows_changes = false;
         return attachment.connection;
     }
-    TRY(const auto chosen, find_nodes(choice, {}));
-    options.bootstrap = bootstrap_of(chosen.nodes);
+    TRY(const auto chosen, find_nodes_for_client(choice));
+    const auto access = broker_access(choice, chosen, OnOpenPort::broker_if_possible);
+    if (!access) {
+        return fail(ErrorKind::unreachable, access.error().message);
+    }
+    options.bootstrap = access->bootstrap;
+    TRY(options.properties, properties_in_memory(*access));
     terminal.write_error(fmt::format(
-        "note: examining the plaintext listener at {}; if that is closed or lacks rights, pass the "
-        "output of `ballast client-config` with --command-config\n",
-        options.bootstrap));
+        "note: examining the {} listener at {}; for another one, pass a file from `ballast "
+        "client-config` with --command-config\n",
+        access->settings.empty() ? "plaintext" : "inter-broker", options.bootstrap));
     return options;
 }
 
@@ -255,7 +260,8 @@ std::vector<CommandSpec> doctor_rows() {
                  "consumer lag, certificate expiry, risky settings, and what blocks a move to "
                  "KRaft or Kafka 4. It works with Kafka 2.8 and later, and needs no agents, no "
                  "coordinator and no Java. Without an address or a file, it examines the current "
-                 "cluster.\nThe login needs five ACLs: Describe and "
+                 "cluster, and logs in as its brokers do if that is necessary.\nAny other login "
+                 "needs five ACLs: Describe and "
                  "DescribeConfigs on the cluster and on all topics, and Describe on all groups.",
          .options = {bootstrap_option(),
                      client_config_option(),
@@ -275,8 +281,7 @@ std::vector<CommandSpec> doctor_rows() {
                        "Check a secured cluster in CI"}},
          .exit_codes = {{0, "there is no finding as severe as --fail-on"},
                         {1, "there is such a finding"},
-                        {3, "the connection failed, or a part of the cluster could not be read"}},
-         .ignores_context = true}};
+                        {3, "the connection failed, or a part of the cluster could not be read"}}}};
 }
 
 }  // namespace ballast::cli

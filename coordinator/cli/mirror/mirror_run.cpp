@@ -8,10 +8,9 @@
 #include "common/base/plural.hpp"
 #include "common/base/properties.hpp"
 #include "common/base/text.hpp"
-#include "coordinator/cli/client/bootstrap.hpp"
-#include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/mirror/maker_process.hpp"
 #include "coordinator/cli/mirror/mirror_clients.hpp"
+#include "coordinator/cli/mirror/mirror_target.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/host/client/interrupt_wait.hpp"
@@ -55,8 +54,8 @@ Result<MakerClient> maker_client(const coordinator::DirectCluster& cluster,
 
 class MirrorRunner {
   public:
-    MirrorRunner(const Reader& read, Terminal& terminal,
-                 std::shared_ptr<coordinator::DirectCluster> target, std::vector<std::string> java)
+    MirrorRunner(const Reader& read, Terminal& terminal, MirrorTarget target,
+                 std::vector<std::string> java)
         : read_(read),
           terminal_(terminal),
           name_(read.argument()),
@@ -91,7 +90,7 @@ class MirrorRunner {
     const Reader& read_;
     Terminal& terminal_;
     std::string name_;
-    std::shared_ptr<coordinator::DirectCluster> direct_target_;
+    MirrorTarget direct_target_;
     MakerProcess maker_;
     SystemClock clock_;
     MirrorStore store_{name_};
@@ -140,8 +139,12 @@ class MirrorRunner {
 
     Result<void> run_round() {
         target_.reset();
-        TRY(target_,
-            connect_cluster(direct_target_, MirrorCluster::Side::target, kReadingPatience));
+        auto connected = connect_cluster(direct_target_.cluster(), MirrorCluster::Side::target,
+                                         kReadingPatience);
+        if (!connected && direct_target_.follow_login(clock_.steady())) {
+            stop_maker("the cluster's inter-broker login has changed");
+        }
+        TRY(target_, std::move(connected));
         auto loaded = store_.load(*target_);
         if (!loaded && loaded.error().kind == ErrorKind::not_found) {
             stop_maker("the mirror no longer exists");
@@ -298,7 +301,7 @@ class MirrorRunner {
         }
         TRY(const auto from,
             maker_client(*direct_source_, read_.text("command-config").value_or("")));
-        TRY(const auto to, maker_client(*direct_target_, read_.text("target-config").value_or("")));
+        TRY(const auto to, maker_client(*direct_target_.cluster(), direct_target_.file()));
         const auto tasks = read_.integer("tasks").value_or(
             default_tasks(topics, std::thread::hardware_concurrency()));
         log(fmt::format(
@@ -315,16 +318,8 @@ class MirrorRunner {
 
 Result<void> supervise_mirror(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     TRY_VOID(check_mirror_name(read.argument()));
-    const auto file = read.text("target-config").value_or("");
-    auto bootstrap = read.text("to").value_or("");
-    if (bootstrap.empty() && file.empty()) {
-        TRY(const auto cluster, find_nodes(choice, {}));
-        bootstrap = bootstrap_of(cluster.nodes);
-    }
-    TRY(auto target,
-        open_java_client(
-            {.bootstrap = bootstrap, .properties = file, .directory = {}, .allows_changes = true}));
-    TRY_VOID(maker_client(*target, file));
+    TRY(auto target, MirrorTarget::open(read, choice));
+    TRY_VOID(maker_client(*target.cluster(), target.file()));
     TRY(auto java, MakerProcess::find_command(read.text("kafka-home").value_or("")));
     return MirrorRunner(read, terminal, std::move(target), std::move(java)).run();
 }
@@ -352,7 +347,8 @@ CommandSpec mirror_run_row(const ArgumentSpec& name, const OptionSpec& source) {
         .options = {source,
                     {.name = "target-config",
                      .value = value(ValueKind::file, "FILE"),
-                     .help = "Client properties for this cluster, as `client-config` prints them"},
+                     .help = "Client properties for this cluster, from `client-config` (default: "
+                             "the chosen cluster's inter-broker login, if one is needed)"},
                     {.name = "to",
                      .value = value(ValueKind::text, "HOST:PORT"),
                      .help = "Brokers of this cluster (default: bootstrap.servers in that "
@@ -366,8 +362,7 @@ CommandSpec mirror_run_row(const ArgumentSpec& name, const OptionSpec& source) {
                     {.name = "ignore-free-space",
                      .value = flag(),
                      .help = "Keep copying even if that fills the disks of this cluster"}},
-        .examples = {{"ballast mirror run old --command-config old.conf --target-config new.conf",
-                      ""}},
+        .examples = {{"ballast mirror run old --command-config old.conf", ""}},
         .exit_codes = {{0, "it was interrupted"},
                        {1, "MirrorMaker is not installed, or keeps exiting"}},
         .ignores_context = true};

@@ -11,8 +11,6 @@
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/status/canary_page.hpp"
 #include "coordinator/host/client/interrupt_wait.hpp"
-#include "coordinator/state/cluster_folder.hpp"
-#include "coordinator/state/cluster_index.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -98,9 +96,9 @@ Result<judge::Report> measure(const Reader& read, const BrokerAccess& access,
 }
 
 int run_canary(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto folder = find_cluster(choice.name, choice.dir);
-    const auto nodes = folder ? current_nodes(*folder) : std::unexpected(folder.error());
-    const auto access = nodes ? broker_access(*folder, *nodes) : std::unexpected(nodes.error());
+    const auto cluster = find_nodes_for_client(choice);
+    const auto access =
+        cluster ? broker_access(choice, *cluster) : std::unexpected(cluster.error());
     if (!access) {
         return report_error(terminal, access.error());
     }

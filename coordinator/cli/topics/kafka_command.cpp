@@ -133,6 +133,7 @@ std::string listener_for_settings(const ChosenNodes& cluster,
 // theirs.
 Result<std::vector<std::string>> connected_arguments(const KafkaTool& tool,
                                                      std::vector<std::string> arguments,
+                                                     const ClusterChoice& choice,
                                                      const ChosenNodes& cluster) {
     if (tool.place == BootstrapPlace::none) {
         return arguments;
@@ -140,11 +141,8 @@ Result<std::vector<std::string>> connected_arguments(const KafkaTool& tool,
     auto own = take_own_connection(tool, arguments);
     if (own.settings_file.empty() && own.bootstrap.empty() && !own.has_address &&
         !own.has_security) {
-        TRY(const auto access, broker_access(cluster.folder, cluster.nodes));
-        std::string login;
-        if (!access.settings.empty()) {
-            TRY(login, in_memory("client", java_properties(access.settings)));
-        }
+        TRY(const auto access, broker_access(choice, cluster));
+        TRY(const auto login, properties_in_memory(access));
         return with_bootstrap(tool, std::move(arguments), access.bootstrap, login);
     }
     std::map<std::string, std::string> settings;
@@ -167,7 +165,7 @@ Result<std::vector<std::string>> connected_arguments(const KafkaTool& tool,
 Result<std::vector<std::string>> command_line(const Reader& read, const ClusterChoice& choice) {
     const auto& words = read.all_arguments();
     TRY(const auto* const listed, find_tool(words.front()));
-    TRY(const auto cluster, find_nodes(choice, {}));
+    TRY(const auto cluster, find_nodes_for_client(choice));
     if (std::ranges::find(cluster.nodes, Role::kafka, &NodeIdentity::role) == cluster.nodes.end()) {
         return fail(ErrorKind::not_found, "the cluster has no brokers yet; " +
                                               remedy(cluster.folder, Remedy::create_nodes));
@@ -184,7 +182,8 @@ Result<std::vector<std::string>> command_line(const Reader& read, const ClusterC
     add_java_options(argv, "KAFKA_OPTS", "");
     TRY(const auto tool, tool_in_version(*listed, kafka_version_in(kafka_home)));
     argv.insert(argv.end(), {"-cp", path, std::string(tool.main_class)});
-    TRY(const auto arguments, connected_arguments(tool, {words.begin() + 1, words.end()}, cluster));
+    TRY(const auto arguments,
+        connected_arguments(tool, {words.begin() + 1, words.end()}, choice, cluster));
     argv.insert(argv.end(), arguments.begin(), arguments.end());
     return argv;
 }

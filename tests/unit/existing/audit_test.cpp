@@ -215,6 +215,24 @@ TEST(AttachedHealth, NeverMentionsAgentsOrTheirCommands) {
     }
 }
 
+TEST(Audit, TheUnsetDefaultsOfABrokerThatIsNoControllerSayNothing) {
+    const auto rules_with = [](const Fault& fault) {
+        return rules_broken_by([&](AuditFacts& facts) {
+            broker_has("process.roles", "broker,controller")(facts);
+            broker_has("default.replication.factor", "3")(facts);
+            facts.brokers[2].values["process.roles"] = "broker";
+            facts.brokers[2].values["default.replication.factor"] = "1";
+            facts.brokers[2].changed.erase("default.replication.factor");
+            fault(facts);
+        });
+    };
+    EXPECT_THAT(rules_with([](AuditFacts&) {}), testing::IsEmpty());
+    EXPECT_THAT(rules_with(broker_has("auto.create.topics.enable", "true")),
+                testing::IsSupersetOf({"DEFAULT_ONE_REPLICA", "SETTINGS_DIFFER"}));
+    EXPECT_THAT(rules_with(broker_has("process.roles", "broker,controller")),
+                testing::Contains("DEFAULT_ONE_REPLICA"));
+}
+
 TEST(Audit, AThrottleDuringAReassignmentIsNoFault) {
     EXPECT_THAT(
         rules_broken_by([](AuditFacts& facts) {
