@@ -7,6 +7,7 @@
 #include "agent/config/client_gate.hpp"
 #include "agent/config/internal_topics.hpp"
 #include "agent/config/listener_security.hpp"
+#include "agent/config/remote_index.hpp"
 #include "agent/config/zookeeper_security.hpp"
 #include "common/base/properties.hpp"
 #include "common/base/text.hpp"
@@ -228,6 +229,7 @@ std::string render_server_properties(const document::Document& document,
     }
     if (identity.role == Role::kafka) {
         add_listeners(document, identity, paths, merged);
+        add_remote_index_login(document, paths, replication, merged);
     }
     if (paths.may_gate_clients && has_client_gate(identity)) {
         add_client_gate(document, merged);
@@ -248,7 +250,9 @@ std::string render_server_properties(const document::Document& document,
         }
     }
     merged.merge(internal_topic_defaults(document.kafka));
-    if (identity.has_left_zookeeper() && !identity.quorum.has_controller(identity.id)) {
+    // In Kafka 3.9, a broker that creates a topic automatically asks for its own factor.
+    if (identity.has_left_zookeeper() && !identity.quorum.has_controller(identity.id) &&
+        to_lower(configured(document.kafka, "auto.create.topics.enable", "false")) == "false") {
         merged.erase("default.replication.factor");  // controllers go by theirs, brokers warn of it
     }
     return rendered_properties(document::revision(document), merged);

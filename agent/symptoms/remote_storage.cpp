@@ -34,7 +34,7 @@ std::optional<agent_api::Symptom> RemoteStorageHistory::loading(SteadyTime now) 
             "old records nor upload new ones",
         .next_step =
             "if this lasts, run `ballast topic describe __remote_log_metadata`, and check "
-            "that remote.log.metadata.manager.listener.name admits the brokers"};
+            "any connection settings that `kafka.config` gives the metadata manager"};
 }
 
 std::optional<std::chrono::seconds> RemoteStorageHistory::time_left() const {

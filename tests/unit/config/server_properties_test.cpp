@@ -130,6 +130,13 @@ TEST(ServerProperties, OfAControllerThatHasMovedToTlsAndStillAcceptsPlaintext) {
                             testing::FieldsAre("CONTROLLER", 9088, false)));
 }
 
+TEST(ServerProperties, ABrokerThatCreatesTopicsKeepsTheDefaultFactor) {
+    const auto broker = parse_properties(render_server_properties(
+        test::parsed("kafka: {version: 4.4.0, config: {auto.create.topics.enable: true}}"),
+        without_zookeeper(Role::kafka, 3, true), test::example_paths()));
+    EXPECT_EQ(broker.at("default.replication.factor"), "3");
+}
+
 TEST(ServerProperties, OfABrokerAndOfAControllerOfItsOwn) {
     const auto broker = rendered_for(without_zookeeper(Role::kafka, 3, true));
     EXPECT_EQ(broker.at("process.roles"), "broker");
