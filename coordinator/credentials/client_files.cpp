@@ -12,8 +12,10 @@ std::map<std::string, std::string> client_files(const ClientFileInputs& inputs) 
     const auto& key = credentials[kUserKey];
     const auto& certificate = credentials[kUserCertificate];
     const bool has_password = uses_password(inputs.listener);
-    if (has_password ? password.empty()
-                     : key.empty() || credentials[kUserPair] != key + certificate) {
+    const bool has_login = !inputs.listener.authentication.empty();
+    const bool has_certificate = inputs.listener.authentication == "mtls" && !key.empty() &&
+                                 credentials[kUserPair] == key + certificate;
+    if (has_login && (has_password ? password.empty() : !has_certificate)) {
         return {};
     }
     auto properties = parse_properties(client_config({.bootstrap = inputs.bootstrap,
@@ -23,7 +25,10 @@ std::map<std::string, std::string> client_files(const ClientFileInputs& inputs) 
                                                       .folder = {},
                                                       .password = password},
                                                      "java"));
-    std::map<std::string, std::string> files{{"username", inputs.user}};
+    std::map<std::string, std::string> files;
+    if (has_login) {
+        files["username"] = inputs.user;
+    }
     for (const auto* const name :
          {"bootstrap.servers", "security.protocol", "sasl.mechanism", "sasl.jaas.config"}) {
         if (properties.contains(name)) {
@@ -32,7 +37,7 @@ std::map<std::string, std::string> client_files(const ClientFileInputs& inputs) 
     }
     if (has_password) {
         files[kUserPassword] = password;
-    } else {
+    } else if (has_certificate) {
         for (const auto* const name : {kUserCertificate, kUserKey, kUserPair}) {
             files[name] = credentials[name];
         }

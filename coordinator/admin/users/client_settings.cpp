@@ -14,6 +14,7 @@
 #include "common/net/address.hpp"
 #include "common/tls/node_files.hpp"
 #include "common/tls/server_pair.hpp"
+#include "coordinator/admin/users/revoked_users.hpp"
 #include "coordinator/admin/users/user_directory.hpp"
 #include "coordinator/credentials/client_config.hpp"
 #include "coordinator/state/bootstrap_service.hpp"
@@ -79,6 +80,51 @@ Result<void> check_credentials(const ClientConfigOptions& options,
                     needs_password ? "Leave out --with-password and fill it in yourself. " : ""));
 }
 
+std::filesystem::path authority_of(const AdminCluster& cluster, const document::Security& security,
+                                   const document::Listener& listener, const NodeIdentity& broker,
+                                   const ClusterFolder& client) {
+    const auto& given = presented_certificates(listener, security);
+    const std::filesystem::path folder = document::path_for(given, broker.name);
+    const auto files = tls::files_in(folder);
+    if (document::vault_place(given, broker.name) ||
+        (!given.empty() && tls::is_java_store(files.ca))) {
+        const auto nodes = read_nodes(cluster.folder).value_or(std::vector<NodeIdentity>());
+        const auto stored = std::ranges::find(nodes, broker.name, &NodeIdentity::name);
+        return (stored == nodes.end() ? broker : *stored).secrets_dir /
+               (listener.certificates.empty() ? tls::kClientsAuthority
+                                              : tls::listener_authority(listener.name));
+    }
+    if (given.empty()) {
+        return client.ca_certificate();
+    }
+    // Without ca.crt, clients rely on their default CAs. The files may also be on another machine.
+    std::error_code ignored;
+    const bool is_public = files.ca == files.certificate && exists(files.certificate, ignored);
+    return is_public ? std::filesystem::path() : folder / file_name::kCaCertificate;
+}
+
+Result<std::string> bootstrap_servers_of(const AdminCluster& cluster,
+                                         const document::Security& security,
+                                         const document::Listener& listener) {
+    if (const auto any = bootstrap_endpoint(listener)) {
+        return with_port(any->host, any->port);
+    }
+    std::vector<std::string> servers;
+    for (const auto& node : cluster.nodes) {
+        if (node.role == Role::kafka) {
+            TRY(const auto told, advertised_endpoint(listener, node.address, node.id));
+            servers.push_back(with_port(told.host, told.port));
+        }
+    }
+    // Kerberos principals, and certificates of another CA, may name only the pods.
+    const bool has_service = listener.type == "internal" && security.realm.empty() &&
+                             (!listener.tls || presented_certificates(listener, security).empty());
+    return join(servers, ",") +
+           (has_service ? and_bootstrap_service(cluster.nodes, listener.port) : "");
+}
+
+}  // namespace
+
 Result<document::Listener> choose_listener(const document::Document& document,
                                            const ClientConfigOptions& options) {
     const auto& name = options.listener;
@@ -125,51 +171,6 @@ Result<document::Listener> choose_mechanism(const document::Listener& listener,
                             offered.empty() ? "no SASL mechanism" : offered));
 }
 
-std::filesystem::path authority_of(const AdminCluster& cluster, const document::Security& security,
-                                   const document::Listener& listener, const NodeIdentity& broker,
-                                   const ClusterFolder& client) {
-    const auto& given = presented_certificates(listener, security);
-    const std::filesystem::path folder = document::path_for(given, broker.name);
-    const auto files = tls::files_in(folder);
-    if (document::vault_place(given, broker.name) ||
-        (!given.empty() && tls::is_java_store(files.ca))) {
-        const auto nodes = read_nodes(cluster.folder).value_or(std::vector<NodeIdentity>());
-        const auto stored = std::ranges::find(nodes, broker.name, &NodeIdentity::name);
-        return (stored == nodes.end() ? broker : *stored).secrets_dir /
-               (listener.certificates.empty() ? tls::kClientsAuthority
-                                              : tls::listener_authority(listener.name));
-    }
-    if (given.empty()) {
-        return client.ca_certificate();
-    }
-    // Without ca.crt, clients rely on their default CAs. The files may also be on another machine.
-    std::error_code ignored;
-    const bool is_public = files.ca == files.certificate && exists(files.certificate, ignored);
-    return is_public ? std::filesystem::path() : folder / file_name::kCaCertificate;
-}
-
-Result<std::string> bootstrap_servers_of(const AdminCluster& cluster,
-                                         const document::Security& security,
-                                         const document::Listener& listener) {
-    if (const auto any = bootstrap_endpoint(listener)) {
-        return with_port(any->host, any->port);
-    }
-    std::vector<std::string> servers;
-    for (const auto& node : cluster.nodes) {
-        if (node.role == Role::kafka) {
-            TRY(const auto told, advertised_endpoint(listener, node.address, node.id));
-            servers.push_back(with_port(told.host, told.port));
-        }
-    }
-    // Kerberos principals, and certificates of another CA, may name only the pods.
-    const bool has_service = listener.type == "internal" && security.realm.empty() &&
-                             (!listener.tls || presented_certificates(listener, security).empty());
-    return join(servers, ",") +
-           (has_service ? and_bootstrap_service(cluster.nodes, listener.port) : "");
-}
-
-}  // namespace
-
 Result<Json::Value> client_settings(const AdminCluster& cluster,
                                     const ClientConfigOptions& options) {
     if (!is_client_format(options.format)) {
@@ -195,6 +196,9 @@ Result<Json::Value> client_settings(const AdminCluster& cluster,
         ClusterIssuer issuer(cluster);
         const auto found = UserAccounts(users, {}, issuer).files(options.user);
         TRY_VOID(check_credentials(options, listener, found, issuer, out["warnings"]));
+        if (!uses_password(listener) && issuer.is_certificate_revoked(options.user)) {
+            return fail(ErrorKind::not_found, revoked_certificate_warning(options.user));
+        }
         if (found.folder) {
             TRY(files, read_credential_files(users / options.user));
         }

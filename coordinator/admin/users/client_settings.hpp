@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <string>
 
+#include "common/document/document.hpp"
 #include "coordinator/admin/admin_cluster.hpp"
 
 namespace ballast {
@@ -19,6 +20,13 @@ struct ClientConfigOptions {
     bool with_files = false;               // adds the files that the settings refer to
     std::filesystem::path directory = {};  // the client's cluster directory; empty: the cluster's
 };
+
+// Errors: not_found.
+Result<document::Listener> choose_listener(const document::Document& document,
+                                           const ClientConfigOptions& options);
+// The listener with only that type of authentication. Errors: not_found.
+Result<document::Listener> choose_mechanism(const document::Listener& listener,
+                                            const std::string& wanted);
 
 // The schema ClientSettings. Errors: invalid (the format), not_found (the listener, the user or its
 // credentials), io.

@@ -21,6 +21,7 @@
 #include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/cli/security/client_config_command.hpp"
 #include "coordinator/cli/topics/java_launch.hpp"
 #include "coordinator/state/cluster_index.hpp"
 
@@ -132,6 +133,28 @@ Result<int> fetch_support_bundle(const Context& context, const Arguments& argume
     return kExitDone;
 }
 
+// The pod collects the files, and this process writes them.
+Result<int> fetch_client_directory(const Context& context, const Reader& read, Terminal& terminal) {
+    TRY(const auto ca, read_given_ca(read));
+    KubectlWords words{ca};
+    for (const auto* const option : {"listener", "mechanism"}) {
+        if (const auto given = read.text(option)) {
+            words.push_back(fmt::format("--{}={}", option, *given));
+        }
+    }
+    if (!ca.empty()) {
+        words.emplace_back("--ca=/dev/stdin");
+    }
+    words.insert(words.end(), read.all_arguments().begin(), read.all_arguments().end());
+    constexpr const char* kCollect =
+        R"(ca=$1 && shift && printf %s "$ca" | ballast client-config --to=- -o json "$@")";
+    TRY(auto answer, ask_pod(context, in_pod_shell(context, kCollect, words, PodInput::none)));
+    if (answer.exit_code != 0) {
+        return pass_on_failure(answer, terminal);
+    }
+    return store_client_directory(read.text("to").value_or(""), std::move(answer.json), terminal);
+}
+
 // Reads kubectl's output, whose first line is "Forwarding from 127.0.0.1:PORT -> 8080".
 void print_forwarded_link(FILE* forwarding, Json::Value link, OutputFormat format,
                           Terminal& terminal) {
@@ -227,6 +250,12 @@ int run_in_pod(const Context& context, const Invocation& invocation,
             terminal.collect_result();
         }
         code = fetch_support_bundle(context, arguments, terminal);
+    } else if (arguments.command->path == "client-config" &&
+               Reader(arguments).text("to").value_or("-") != "-") {
+        if (invocation.collects_result) {
+            terminal.collect_result();
+        }
+        code = fetch_client_directory(context, Reader(arguments), terminal);
     } else if (arguments.command->path == "dashboard") {
         code = forward_dashboard(context, Reader(arguments).flag("token-stdin"), invocation.format,
                                  terminal);

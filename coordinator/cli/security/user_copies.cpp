@@ -4,8 +4,12 @@
 
 #include "common/base/json.hpp"
 #include "coordinator/admin/users/user_directory.hpp"
+#include "coordinator/cli/client/coordinator_absence.hpp"
+#include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/state/cluster_index.hpp"
+#include "coordinator/state/cluster_site.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -63,6 +67,23 @@ Result<void> write_user_copy(const ClusterFolder& folder, const std::string& nam
         TRY_VOID(mark_user_copy(folder, name));
     }
     return write_credential_files(directory, current);
+}
+
+Result<Json::Value> read_about_users(
+    const ClusterChoice& choice, const ClusterFolder& folder, const AdminCall& call,
+    const std::function<Result<Json::Value>(const AdminCluster&)>& handler) {
+    auto answer = call_admin(choice, call);
+    if (answer || !runs_elsewhere(folder) || !coordinator_absence(folder)) {
+        return answer;
+    }
+    TRY(const auto cluster, direct_cluster(choice));
+    auto local = handler(cluster);
+    if (!local) {
+        return answer;
+    }
+    (*local)["warnings"].append("this output is based on the files on this host: " +
+                                answer.error().message);
+    return local;
 }
 
 }  // namespace ballast::cli

@@ -4,10 +4,13 @@
 
 #include <json/value.h>
 
+#include <functional>
 #include <string>
 #include <vector>
 
 #include "common/base/result.hpp"
+#include "coordinator/admin/admin_cluster.hpp"
+#include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/client/cluster_choice.hpp"
 #include "coordinator/cli/output/terminal.hpp"
 #include "coordinator/state/cluster_folder.hpp"
@@ -27,5 +30,11 @@ Result<Json::Value> users_to_import(const ClusterFolder& folder,
 // FILE.replaced, with a warning. Errors: io.
 Result<void> write_user_copy(const ClusterFolder& folder, const std::string& name,
                              const Json::Value& files, Terminal& terminal);
+
+// Calls a route that reads credentials. If the coordinator is absent, `handler` answers from this
+// host's files, with a warning.
+Result<Json::Value> read_about_users(
+    const ClusterChoice& choice, const ClusterFolder& folder, const AdminCall& call,
+    const std::function<Result<Json::Value>(const AdminCluster&)>& handler);
 
 }  // namespace ballast::cli
