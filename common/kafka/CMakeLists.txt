@@ -10,7 +10,7 @@ ballast_library(kafka
     produce.cpp stored_metadata.cpp own_changes.cpp metadata_copy.cpp partition_replicas.cpp
     end_quorum_epoch.cpp list_transactions.cpp list_config_resources.cpp
   FAST describe_producers.cpp describe_configs.cpp describe_log_dirs.cpp describe_topic_partitions.cpp list_offsets.cpp metadata.cpp
-    metadata_log.cpp offset_fetch.cpp segment_check.cpp uuid.cpp wire_reader.cpp wire_writer.cpp
+    metadata_log.cpp offset_fetch.cpp segment_check.cpp stored_scram.cpp uuid.cpp wire_reader.cpp wire_writer.cpp
   DEPS ballast_http ballast_network PkgConfig::rdkafka IO)
 ballast_library(kafka_records
   FAST decompress.cpp fetch.cpp

@@ -156,6 +156,11 @@ Result<std::int64_t> replay_metadata_snapshot(const fs::path& folder,
 
 Result<void> replay_metadata_log(const fs::path& folder, const MetadataBatchVisitor& visit) {
     TRY(const auto from, replay_metadata_snapshot(folder, visit));
+    return replay_metadata_segments(folder, from, visit);
+}
+
+Result<void> replay_metadata_segments(const fs::path& folder, std::int64_t from,
+                                      const MetadataBatchVisitor& visit) {
     for (const auto& segment : files_of(folder, ".log")) {
         TRY_VOID(read_batches(segment, from, visit));
     }

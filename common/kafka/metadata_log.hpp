@@ -31,8 +31,11 @@ enum class MetadataRecord : std::uint8_t {
     config = 4,
     partition_change = 5,
     remove_topic = 9,
+    user_scram_credential = 11,
     feature_level = 12,
     producer_ids = 15,
+    remove_user_scram_credential = 22,
+    abort_transaction = 25,
 };
 
 // Reads as many of the record's fields as it needs.
@@ -56,6 +59,9 @@ using MetadataBatchVisitor = std::function<Result<void>(BatchStart, std::string_
 // Visits only the newest snapshot, and returns the offset at which it ends, or 0 without one.
 Result<std::int64_t> replay_metadata_snapshot(const std::filesystem::path& folder,
                                               const MetadataBatchVisitor& visit);
+// Visits the batches of the log that begin at `from` or later.
+Result<void> replay_metadata_segments(const std::filesystem::path& folder, std::int64_t from,
+                                      const MetadataBatchVisitor& visit);
 // Visits the batches of the newest snapshot in `folder`, then those that follow it in the log.
 // Blocks. Errors: io, invalid, and those of `visit`.
 Result<void> replay_metadata_log(const std::filesystem::path& folder,

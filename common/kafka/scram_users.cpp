@@ -3,6 +3,7 @@
 
 #include <openssl/crypto.h>
 #include <openssl/evp.h>
+#include <openssl/hmac.h>
 
 #include <utility>
 
@@ -16,13 +17,18 @@ namespace {
 constexpr int kIterations = 8192;  // Kafka takes 4096 to 16384
 constexpr std::int16_t kNoSuchUser = 91;
 
+const EVP_MD* digest_of(ScramMechanism mechanism) {
+    return mechanism == ScramMechanism::sha_256 ? EVP_sha256() : EVP_sha512();
+}
+
 // Hi() of RFC 5802.
-std::string salted(ScramMechanism mechanism, std::string_view password, std::string_view salt) {
-    const auto* const digest = mechanism == ScramMechanism::sha_256 ? EVP_sha256() : EVP_sha512();
+std::string salted(ScramMechanism mechanism, std::string_view password, std::string_view salt,
+                   int iterations) {
+    const auto* const digest = digest_of(mechanism);
     std::string out(static_cast<std::size_t>(EVP_MD_get_size(digest)), '\0');
     PKCS5_PBKDF2_HMAC(password.data(), static_cast<int>(password.size()),
                       reinterpret_cast<const unsigned char*>(salt.data()),
-                      static_cast<int>(salt.size()), kIterations, digest,
+                      static_cast<int>(salt.size()), iterations, digest,
                       static_cast<int>(out.size()), reinterpret_cast<unsigned char*>(out.data()));
     return out;
 }
@@ -47,6 +53,10 @@ DescribedUser read_described(Reader& reader) {
 }
 
 }  // namespace
+
+std::string scram_login_name(const std::string& user, ScramMechanism mechanism) {
+    return user + (mechanism == ScramMechanism::sha_256 ? " SCRAM-SHA-256" : " SCRAM-SHA-512");
+}
 
 std::string encode_describe_scram_users() {
     Writer body;
@@ -79,6 +89,23 @@ Result<std::vector<ScramUser>> decode_describe_scram_users(std::string_view body
     return users;
 }
 
+std::string scram_stored_key(ScramMechanism mechanism, std::string_view password,
+                             std::string_view salt, int iterations) {
+    constexpr std::string_view kLabel = "Client Key";
+    const auto* const digest = digest_of(mechanism);
+    auto secret = salted(mechanism, password, salt, iterations);
+    std::string client_key(secret.size(), '\0');
+    std::string stored_key(secret.size(), '\0');
+    HMAC(digest, secret.data(), static_cast<int>(secret.size()),
+         reinterpret_cast<const unsigned char*>(kLabel.data()), kLabel.size(),
+         reinterpret_cast<unsigned char*>(client_key.data()), nullptr);
+    EVP_Digest(client_key.data(), client_key.size(),
+               reinterpret_cast<unsigned char*>(stored_key.data()), nullptr, digest, nullptr);
+    OPENSSL_cleanse(secret.data(), secret.size());
+    OPENSSL_cleanse(client_key.data(), client_key.size());
+    return stored_key;
+}
+
 std::string encode_set_scram_user(const std::string& name, ScramMechanism mechanism,
                                   std::string_view password, std::string_view salt) {
     Writer body;
@@ -88,7 +115,7 @@ std::string encode_set_scram_user(const std::string& name, ScramMechanism mechan
     body.int8(std::to_underlying(mechanism));
     body.int32(kIterations);
     body.compact_bytes(salt);
-    auto secret = salted(mechanism, password, salt);
+    auto secret = salted(mechanism, password, salt, kIterations);
     body.compact_bytes(secret);
     OPENSSL_cleanse(secret.data(), secret.size());
     body.no_tags();

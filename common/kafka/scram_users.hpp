@@ -20,11 +20,18 @@ struct ScramUser {
     bool operator==(const ScramUser&) const = default;
 };
 
+// Like "billing SCRAM-SHA-512".
+std::string scram_login_name(const std::string& user, ScramMechanism mechanism);
+
 // For all there are.
 std::string encode_describe_scram_users();
 std::string encode_describe_scram_user(const std::string& name);
 // Leaves out a user that does not exist. Errors: invalid; refused, with Kafka's words.
 Result<std::vector<ScramUser>> decode_describe_scram_users(std::string_view body);
+
+// What Kafka keeps of a password to check logins: StoredKey of RFC 5802.
+std::string scram_stored_key(ScramMechanism mechanism, std::string_view password,
+                             std::string_view salt, int iterations);
 
 // RFC 5802: with a salt of its own, which is random as a rule.
 std::string encode_set_scram_user(const std::string& name, ScramMechanism mechanism,

@@ -82,7 +82,18 @@ Result<TopicDescription> ClusterKafka::describe(const std::string& topic) {
 
 Result<UserState> ClusterKafka::read_user(const document::DeclaredUser& user,
                                           const std::set<std::string>& logins) {
-    return read_declared_user(cluster_, document_, user, logins);
+    TRY(auto found, read_declared_user(cluster_, document_, user, logins));
+    if (!found.needs_password) {
+        return found;
+    }
+    // The broker that listed the logins may have lost this one. Writing the stored password would
+    // then undo one that was set with Kafka's tools.
+    TRY(const auto mechanisms, ClusterIssuer(cluster_).mechanisms(user.name));
+    std::set<std::string> own;
+    for (const auto mechanism : mechanisms) {
+        own.insert(kafka::scram_login_name(user.name, mechanism));
+    }
+    return read_declared_user(cluster_, document_, user, own);
 }
 
 Result<std::map<std::string, coordinator::GroupSettings>> ClusterKafka::read_groups(

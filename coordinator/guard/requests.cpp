@@ -130,7 +130,7 @@ std::string request_for(const Approved<QuotaChange>& change) {
 
 std::string request_for(const Approved<UserChange>& change, kafka::ScramMechanism mechanism,
                         std::string_view password, std::string_view salt) {
-    return change->kind == UserChange::Kind::remove
+    return change->kind == UserChange::Kind::remove && password.empty()
                ? kafka::encode_delete_scram_user(change->user, mechanism)
                : kafka::encode_set_scram_user(change->user, mechanism, password, salt);
 }

@@ -37,7 +37,7 @@ std::string request_for(const Approved<Truncation>& change,
 std::string request_for(const Approved<BrokerChange>& change);
 AclRequests request_for(const Approved<AclChange>& change);
 std::string request_for(const Approved<QuotaChange>& change);
-// A removal ignores the password and the salt.
+// A removal with a password sets that password, which is its first step.
 std::string request_for(const Approved<UserChange>& change, kafka::ScramMechanism mechanism,
                         std::string_view password, std::string_view salt);
 std::string request_for(const Approved<OffsetChange>& change);

@@ -119,9 +119,7 @@ net::awaitable<Result<void>> add_access(kafka::Exchange& exchange, Inventory& in
                                                    kafka::decode_describe_scram_users, limit));
     for (const auto& user : users) {
         for (const auto mechanism : user.mechanisms) {
-            inventory.logins.insert(user.name + (mechanism == kafka::ScramMechanism::sha_256
-                                                     ? " SCRAM-SHA-256"
-                                                     : " SCRAM-SHA-512"));
+            inventory.logins.insert(kafka::scram_login_name(user.name, mechanism));
         }
     }
     co_return Result<void>{};

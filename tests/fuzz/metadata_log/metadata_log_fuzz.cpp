@@ -11,11 +11,14 @@
 #include "common/kafka/partition_epochs.hpp"
 #include "common/kafka/segment_check.hpp"
 #include "common/kafka/stored_metadata.hpp"
+#include "common/kafka/stored_scram.hpp"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     const std::string_view batch(reinterpret_cast<const char*>(data), size);
     ballast::kafka::StoredMetadata stored;
     static_cast<void>(stored.apply(batch));
+    ballast::kafka::StoredScram scram;
+    static_cast<void>(ballast::kafka::apply_scram_batch(scram.records, batch, 0));
     static_cast<void>(ballast::kafka::find_registration(batch, 0));
     static_cast<void>(ballast::kafka::decode_end_quorum_epoch(batch));
     static_cast<void>(ballast::kafka::decode_fence_broker(batch));

@@ -1,5 +1,5 @@
 ballast_integration_test(principals_test TIMEOUT 1200
-  SOURCES principals_test.cpp ../support/kdc.cpp ../support/token_issuer.cpp)
+  SOURCES principals_test.cpp lost_users_test.cpp revocation_test.cpp ../support/kdc.cpp ../support/token_issuer.cpp)
 target_link_libraries(principals_test PRIVATE ballast_tls)
 target_compile_definitions(principals_test PRIVATE
   PRINCIPALS_TEST_DIR="${CMAKE_CURRENT_SOURCE_DIR}"

@@ -60,6 +60,14 @@ TEST_F(FirstMarkTest, VolumesOfAnEarlierReleaseStayOpenWithoutTheirMark) {
     EXPECT_THAT(applied_, IsEmpty());
 }
 
+TEST_F(FirstMarkTest, SecuredVolumesDoNotTakeOpenValuesWithoutAConsent) {
+    ASSERT_TRUE(prepare());
+    const auto old =
+        document::read_accepted(std::string(kDocument) + "authorization: {superUsers: []}\n", "");
+    on_volumes_ = {old.value()};
+    EXPECT_EQ(marked_document(), document::to_yaml(*old));
+}
+
 TEST_F(KubernetesPlatformTest, AdoptsTheListenersOfASwitchThatItsRestoredStateHasMissed) {
     be_born();
     const auto chart = std::string(kDocument) + "tls: {replication: true}\n";
