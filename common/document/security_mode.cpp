@@ -52,6 +52,31 @@ Listener clients_as_created(const Document& document) {
     return clients;
 }
 
+bool is_administrator_super_user(const Document& document) {
+    return std::ranges::any_of(document.authorization.super_users, [](const std::string& user) {
+        return user == kAdministrator || user == fmt::format("User:{}", kAdministrator);
+    });
+}
+
+// Kafka's default rule turns even the Kerberos principal admin/HOST@REALM into `admin`.
+bool has_foreign_names(const Document& document) {
+    const auto& kafka = document.kafka;
+    return any_listener_accepts(kafka, "kerberos") || any_listener_accepts(kafka, "oauthbearer") ||
+           (any_listener_accepts(kafka, "mtls") && !document.security.certificates.empty()) ||
+           std::ranges::any_of(kafka.config, [](const auto& setting) {
+               return setting.first.ends_with("sasl.server.callback.handler.class");
+           });
+}
+
+Authorization denying_authorization(bool has_administrator) {
+    Authorization authorization;
+    authorization.is_on = true;
+    if (has_administrator) {
+        authorization.super_users = {kAdministrator};
+    }
+    return authorization;
+}
+
 void make_strict(Document& document) {
     for (auto& listener : document.kafka.listeners) {
         listener = secured(std::move(listener));
@@ -64,7 +89,7 @@ void make_strict(Document& document) {
         }
     }
     if (!has_authorizer(document)) {
-        document.authorization = {.is_on = true, .super_users = {kAdministrator}};
+        document.authorization = denying_authorization(!has_foreign_names(document));
     }
 }
 
@@ -114,6 +139,11 @@ Document as_change_of(const Document& accepted, Document wanted) {
         accepted.security.zookeeper_tls && wanted.zookeeper.version.empty()) {
         wanted.zookeeper.version = accepted.zookeeper.version;
     }
+    // A key that is left out neither creates a super user nor locks the administrator out.
+    if (wanted.mode == SecurityMode::strict && !has_authorizer(wanted) &&
+        has_authorizer(accepted)) {
+        wanted.authorization = denying_authorization(is_administrator_super_user(accepted));
+    }
     return with_implied_security(std::move(wanted));
 }
 
@@ -133,11 +163,7 @@ Document with_implied_security(Document wanted) {
 
 Document with_administrator(Document wanted) {
     auto& declared = wanted.declared;
-    const bool is_super_user =
-        std::ranges::any_of(wanted.authorization.super_users, [](const std::string& user) {
-            return user == kAdministrator || user == fmt::format("User:{}", kAdministrator);
-        });
-    if (wanted.mode != SecurityMode::strict || !is_super_user ||
+    if (wanted.mode != SecurityMode::strict || !is_administrator_super_user(wanted) ||
         std::ranges::count(declared.users, std::string(kAdministrator), &DeclaredUser::name) > 0) {
         return wanted;
     }
@@ -150,6 +176,24 @@ Document with_administrator(Document wanted) {
         }
     }
     return wanted;
+}
+
+Document with_administrator_adjusted(const Document& present, Document wanted) {
+    const bool is_given = wanted.declared.is_given;
+    const auto removed = std::erase_if(wanted.declared.users, [&](const DeclaredUser& user) {
+        return user == DeclaredUser{.name = kAdministrator, .listener = user.listener} &&
+               !listener_of_user(wanted, user);
+    });
+    if (removed > 0 || present.mode != SecurityMode::strict) {
+        wanted = with_administrator(std::move(wanted));
+    }
+    wanted.declared.is_given = is_given;
+    return wanted;
+}
+
+bool exposes_administrator(const Document& from, const Document& to) {
+    return to.mode == SecurityMode::strict && is_administrator_super_user(from) &&
+           is_administrator_super_user(to) && has_foreign_names(to) && !has_foreign_names(from);
 }
 
 std::vector<Problem> strict_contradictions(const yaml::Node& root, const Document& written) {

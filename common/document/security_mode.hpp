@@ -39,6 +39,13 @@ Document with_implied_security(Document wanted);
 // Declares the administrator of a strict cluster, if it is a super user and Ballast can issue its
 // credentials.
 Document with_administrator(Document wanted);
+// `wanted` has the declarations that the cluster has stored. The administrator is added to them if
+// the cluster becomes strict, and removed if no listener takes its login any more. This does not
+// turn them into a file that the user has given.
+Document with_administrator_adjusted(const Document& present, Document wanted);
+// Whether the change lets an identity provider or CA other than Ballast's name a client like the
+// administrator of a strict cluster. Kafka's super users apply on every listener.
+bool exposes_administrator(const Document& from, const Document& to);
 
 // What the text `root` turns off although `written`, its values, is strict once it is resolved.
 std::vector<Problem> strict_contradictions(const yaml::Node& root, const Document& written);

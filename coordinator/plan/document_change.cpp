@@ -18,7 +18,7 @@
 #include "common/document/members.hpp"
 #include "common/document/pools.hpp"
 #include "common/document/protocol_version.hpp"
-#include "common/document/role_settings.hpp"
+#include "common/document/security_mode.hpp"
 #include "common/kafka/state_topics.hpp"
 #include "coordinator/guard/risky_settings.hpp"
 #include "coordinator/plan/controller_switch.hpp"
@@ -130,19 +130,21 @@ std::optional<Blocker> version_blocker(const document::Document& from,
                    .node = {}};
 }
 
-// On the way to clear its servers still have TLS, which not every version can.
-std::optional<Blocker> zookeeper_blocker(const document::Document& from,
-                                         const document::Document& to) {
-    if (!has_zookeeper_tls(from.security, Role::zookeeper) || to.security.zookeeper_tls ||
-        from.zookeeper.version == to.zookeeper.version) {
-        return std::nullopt;
+void judge_administrator(DocumentChange& change, const document::Document& from,
+                         const document::Document& to) {
+    if (!exposes_administrator(from, to)) {
+        return;
     }
-    return Blocker{
-        .code = "NOT_AT_ONCE",
-        .message = fmt::format("zookeeper.version: the version cannot change while TLS is being "
-                               "disabled; keep {} until TLS is off, then change the version",
-                               from.zookeeper.version),
-        .node = {}};
+    for (auto& difference : change.differences) {
+        const auto& key = difference.parts.key;
+        if (key == "kafka.listeners" || key == "tls.certificates" ||
+            key.ends_with(".callback.handler.class")) {
+            difference.less_secure = true;
+            difference.what +=
+                " (whoever is named admin by your identity provider or CA becomes a super user; "
+                "to avoid that, set authorization.superUsers without admin)";
+        }
+    }
 }
 
 // Two names of one setting, of which Kafka takes but one.
@@ -337,13 +339,14 @@ DocumentChange compare_documents(const document::Document& from, const document:
              .node = {}});
     }
     for (auto blocker : {protocol_blocker(from, to), version_blocker(from, to),
-                         zookeeper_blocker(from, to), controller_switch_refusal(from, to, view),
-                         listener_pair_blocker(from, to), buffer_blocker(from, to, view)}) {
+                         controller_switch_refusal(from, to, view), listener_pair_blocker(from, to),
+                         buffer_blocker(from, to, view)}) {
         if (blocker) {
             change.refused.push_back(*std::move(blocker));
         }
     }
     judge_remote_store(change, from, to, view);
+    judge_administrator(change, from, to);
     if (to.security.shares_listener_settings && !from.security.shares_listener_settings &&
         needs_shared_listener_settings(from)) {
         change.warnings.emplace_back(

@@ -100,6 +100,9 @@ std::string step_zookeeper(const Document& from, Document& next) {
     const bool to_tls = after.zookeeper_tls;
     const auto stage = next_stage(before.zookeeper_tls, to_tls, before.zookeeper_moves);
     after.zookeeper_moves = after.zookeeper_moves || takes_both(stage);
+    if (!to_tls && takes_both(stage)) {  // The servers still have TLS, which not every version can.
+        next.zookeeper.version = from.zookeeper.version;
+    }
     switch (stage) {
         case Stage::rest:
             return {};

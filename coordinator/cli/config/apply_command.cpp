@@ -1,6 +1,5 @@
 // `ballast diff` and `ballast apply`: another document for a cluster that runs.
 #include "coordinator/cli/config/apply_command.hpp"
-#include "common/document/security_mode.hpp"
 
 #include <fmt/format.h>
 
@@ -12,6 +11,7 @@
 #include "common/base/text.hpp"
 #include "common/cluster/role_keys.hpp"
 #include "common/document/members.hpp"
+#include "common/document/security_mode.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/config/apply_options.hpp"
 #include "coordinator/cli/config/declaration_apply.hpp"
@@ -72,14 +72,14 @@ Result<NumberedDocument> wanted_document(const DocumentChoice& choice, const Clu
         wanted.of = named != 0 ? named : present.of;
     }
     if (!choice.set.empty()) {
+        // A rollback of the strict mode leaves the administrator declared.
+        wanted.document = with_administrator_adjusted(present.document, std::move(wanted.document));
         TRY(auto changed, with_values(wanted.document, choice.set));
         changed.document.declared.is_given = wanted.document.declared.is_given;
         tell_warnings(changed.warnings, terminal);
         wanted.document = std::move(changed.document);
     }
-    if (present.document.mode != document::SecurityMode::strict) {
-        wanted.document = with_administrator(std::move(wanted.document));
-    }
+    wanted.document = with_administrator_adjusted(present.document, std::move(wanted.document));
     wanted.of = choice.against != 0 ? choice.against : wanted.of;
     return wanted;
 }

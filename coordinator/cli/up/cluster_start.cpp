@@ -89,6 +89,12 @@ Result<void> ClusterStart::open() {
                                  *present_, document::with_protocol_kept(
                                                 *present_, std::move(wanted.document)))
                            : std::move(wanted.document);
+        // Other stored declarations may be from a restore, which only a file of the user confirms.
+        if (const auto stored = read_declarations(place_.folder);
+            present_ && present_->mode != document::SecurityMode::strict && stored &&
+            stored->empty()) {
+            wanted_ = with_administrator(std::move(wanted_));
+        }
         wanted_.security.shares_listener_settings |=
             !present_ && needs_shared_listener_settings(wanted_);
         if (const auto overlap =

@@ -83,6 +83,43 @@ TEST(SecurityMode, OwnSuperUsersReplaceTheAdministrator) {
                 ElementsAre(DeclaredUser{.name = "admin", .authentication = "external"}));
 }
 
+TEST(SecurityMode, NoDefaultMakesSomebodyElsesAdminASuperUser) {
+    const auto listener = [](const std::string& login) {
+        return "kafka: {listeners: [{name: a, port: 9100, type: internal, authentication: " +
+               login + "}]}\n";
+    };
+    const auto usual = created_on(Reach::network);
+    for (const auto& body :
+         {listener("kerberos") + "kerberos: {realm: A.ORG, keytab: /etc/a.keytab}\n",
+          listener("oauthbearer") +
+              "oauth: {keys: 'https://a.org/keys', issuer: 'https://a.org', audience: kafka}\n",
+          listener("mtls") + "tls: {certificates: /etc/own}\n"}) {
+        const auto first = created_on(Reach::network, body);
+        EXPECT_TRUE(first.authorization.is_on) << body;
+        EXPECT_THAT(first.authorization.super_users, IsEmpty()) << body;
+        EXPECT_THAT(first.declared.users, IsEmpty()) << body;
+        EXPECT_EQ(to_yaml(applied_to(first, body)), to_yaml(first));
+        EXPECT_TRUE(exposes_administrator(usual, applied_to(usual, body))) << body;
+    }
+    const auto own = created_on(Reach::network, "authorization: {superUsers: [root]}\n");
+    EXPECT_THAT(applied_to(own, "").authorization.super_users, IsEmpty());
+}
+
+TEST(SecurityMode, TheStoredAdministratorFollowsTheMode) {
+    auto open = of_earlier_release("topics: [{name: orders}]\n");
+    open.declared.is_given = false;
+    auto strict = applied_to(open, "security: strict\n");
+    strict.declared = open.declared;
+    strict = with_administrator_adjusted(open, strict);
+    EXPECT_EQ(strict.declared.users.size(), 1U);
+    EXPECT_FALSE(strict.declared.is_given) << "restored declarations must stay unconfirmed";
+    auto rolled_back = open;
+    rolled_back.declared = strict.declared;
+    const auto next = with_administrator_adjusted(rolled_back, rolled_back);
+    EXPECT_EQ(next.declared.topics.size(), 1U);
+    EXPECT_TRUE(read(to_yaml(next) + to_yaml(next.declared), "", &open)) << "as --set reads it";
+}
+
 TEST(SecurityMode, StrictRefusesWhatContradictsIt) {
     for (const std::string body :
          {"tls: {replication: false}\n", "kafka: {version: 3.9.2}\ntls: {zookeeper: false}\n",

@@ -79,14 +79,13 @@ TEST(DocumentChange, KeepsClientsOffThePortThatBrokersNeed) {
     EXPECT_EQ(moved.refused.front().code, "PORT_TAKEN");
 }
 
-TEST(DocumentChange, TurnsTlsOfZooKeeperOffBeforeItsVersionChanges) {
+TEST(DocumentChange, ChangesZooKeepersTlsTogetherWithItsVersion) {
     const std::string version = "zookeeper: {version: 3.8.6}\n";
     const auto with_tls = version + "tls: {zookeeper: true}";
     EXPECT_THAT(change("", with_tls).refused, IsEmpty());
     EXPECT_THAT(change("", with_tls).nodes, ElementsAre("kafka-0", "kafka-1", "zookeeper-1"));
     EXPECT_THAT(change(with_tls, version).refused, IsEmpty());
-    ASSERT_THAT(change(with_tls, "").refused, ::testing::SizeIs(1));
-    EXPECT_EQ(change(with_tls, "").refused.front().code, "NOT_AT_ONCE");
+    EXPECT_THAT(change(with_tls, "").refused, IsEmpty());
 }
 
 TEST(DocumentChange, TakesAnotherVersionBeforeItsProtocol) {

@@ -65,6 +65,34 @@ TEST(SecurityChange, AnOpenClusterIsStrictOnlyAfterTheLastStep) {
     EXPECT_EQ(to_yaml(way[2].document), to_yaml(wanted));
 }
 
+TEST(SecurityChange, TheStrictModeOfAZooKeeperClusterCanBeRolledBack) {
+    const document::Document open;
+    const auto strict = at_rest(open, as_change_of(open, {.mode = document::SecurityMode::strict}));
+    const auto back = at_rest(strict, open);
+    EXPECT_THAT(compare_documents(strict, back, {}).refused, IsEmpty());
+    std::vector<std::string> versions;
+    for (const auto& step : documents_between(strict, back)) {
+        EXPECT_THAT(document::check(step.document), IsEmpty()) << step.what;
+        versions.push_back(step.document.zookeeper.version);
+    }
+    EXPECT_THAT(versions, ElementsAre("3.8.6", "3.8.6", ""));
+}
+
+TEST(SecurityChange, AnIdentityProviderGetsTheAdministratorsNameOnlyWithAConsent) {
+    const auto strict = as_new_cluster(document::Document{}, document::Reach::network);
+    for (const auto* const login : {"kerberos", "oauthbearer", "mtls"}) {
+        auto wanted = strict;
+        wanted.kafka.listeners.push_back(
+            {.name = "a", .port = 9100, .type = "internal", .tls = true, .authentication = login});
+        EXPECT_EQ(compare_documents(strict, wanted, {}).is_less_secure(),
+                  std::string_view(login) != "mtls");
+        wanted.security.certificates = "/etc/own";
+        EXPECT_TRUE(compare_documents(strict, wanted, {}).is_less_secure()) << login;
+        wanted.authorization.super_users.clear();
+        EXPECT_FALSE(compare_documents(strict, wanted, {}).is_less_secure()) << login;
+    }
+}
+
 TEST(SecurityChange, TellsWhereBrokersMeetInClear) {
     constexpr const char* kKey = "tls.replication";
     document::Document over_tls;
