@@ -4,6 +4,7 @@
 
 #include "common/document/security_mode.hpp"
 #include "common/net/blocking.hpp"
+#include "coordinator/plan/document_change.hpp"
 #include "coordinator/platform/kubernetes/birth_mark.hpp"
 
 namespace ballast::coordinator {
@@ -19,15 +20,19 @@ boost::asio::awaitable<std::optional<document::Document>> find_first_document(
     }
     // A node with an empty volume took the cluster for a new one.
     const auto& oldest = *std::ranges::min_element(running, {}, document::has_current_defaults);
-    if (oldest.created == assumed.document.created && oldest.mode == assumed.document.mode) {
+    // Another mode and less security are changes, which must pass the gate.
+    const auto keeps_security = [&](const document::Document& chosen) {
+        return chosen.mode == oldest.mode &&
+               !compare_documents(oldest, chosen, {}).is_less_secure();
+    };
+    if (oldest.created == assumed.document.created && keeps_security(assumed.document)) {
         co_return assumed.document;
     }
     assumed.document = oldest;
     const auto read = co_await run_blocking(coordinator.disk, [&] {
         return read_cluster_files(chart, assumed.nodes.cluster, &assumed);
     });
-    // Another mode is a change, which must pass the gate.
-    co_return read && read->document.mode == oldest.mode ? read->document : oldest;
+    co_return read&& keeps_security(read->document) ? read->document : oldest;
 }
 
 }  // namespace ballast::coordinator
