@@ -48,7 +48,7 @@ void import_quorum(ImportedProperties& broker, const ImportedProperties& control
     out.warnings.push_back(
         fmt::format("the cluster uses KRaft mode. The file does not name a Kafka version, so {} is "
                     "used; set kafka.version to choose another one",
-                    out.document.kafka.version));
+                    document::kDefaultKafka));
     const auto voters = std::max(imported_list(file, "controller.quorum.voters").size(),
                                  imported_list(file, "controller.quorum.bootstrap.servers").size());
     constexpr std::size_t kUsual = 3;
@@ -283,7 +283,10 @@ ImportedCluster import_cluster(const std::vector<ImportedProperties>& files) {
 }
 
 std::string to_short_yaml(const document::Document& document) {
-    std::string kafka = document.kafka.listeners.empty() ? "" : "  listeners:\n";
+    // Without a version, the settings of a ZooKeeper cluster would go to Kafka 4.
+    auto kafka = has_zookeeper(document) ? fmt::format("  version: {}\n", document.kafka.version)
+                                         : std::string();
+    kafka += document.kafka.listeners.empty() ? "" : "  listeners:\n";
     for (const auto& listener : document.kafka.listeners) {
         kafka += fmt::format("    - {}\n", document::to_text(listener));
     }

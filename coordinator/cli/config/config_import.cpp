@@ -101,10 +101,10 @@ Result<int> run_config_import(const Reader& read, const ClusterChoice& /*choice*
     if (!terminal.collects_result()) {
         terminal.write(text);
     }
-    if (has_cluster) {
+    if (has_cluster || !values.empty()) {
         imported.changed_defaults.emplace_back(
-            "security: on hosts, a new cluster requires TLS, a login and ACLs on every listener; "
-            "add `security: open` to keep the listeners as they are");
+            "security: on hosts and in Kubernetes, a new cluster requires TLS, a login and ACLs on "
+            "every listener; add `security: open` to keep the listeners as they are");
     }
     print_list(terminal, "These settings were omitted:", imported.left_out);
     print_list(terminal, "The file does not set these, and Ballast's defaults differ from Kafka's:",

@@ -119,8 +119,14 @@ TEST(BrokerImport, KafkasExampleFileStaysShort) {
     EXPECT_EQ(import_outcome({"broker.id=0\nlog.dirs=/tmp/kafka-logs\nnum.partitions=1",
                               "dataDir=/tmp/zookeeper\nmaxClientCnxns=0"})
                   .text,
-              "apiVersion: ballast/v1\nkafka:\n  config:\n    num.partitions: 1\n"
+              "apiVersion: ballast/v1\nkafka:\n  version: 3.9.2\n  config:\n    num.partitions: 1\n"
               "zookeeper:\n  config:\n    maxClientCnxns: 0\n");
+}
+
+TEST(BrokerImport, KeepsTheQuorumAndNamesTheVersionThatResults) {
+    EXPECT_TRUE(has_zookeeper(import_outcome({"broker.id=0\nzookeeper.connect=a:2181"}).document));
+    const auto kraft = import_outcome({"node.id=0\nprocess.roles=broker,controller"});
+    EXPECT_THAT(kraft.warnings, testing::HasSubstr(kraft.document.kafka.version + " is used"));
 }
 
 TEST(AuthorizerOfTheOtherQuorum, IsRefusedOnlyWhereItIsNew) {

@@ -105,8 +105,8 @@ TEST(ImportMeaning, LeavesOutTheSecurityOfTheOldEnsemble) {
     const auto imported = imported_from("zookeeper.connect=a:2181\nzookeeper.set.acl=true");
     EXPECT_THAT(imported.document.kafka.config, IsEmpty());
     EXPECT_THAT(imported.warnings, Contains(HasSubstr("tls.zookeeper")));
-    const auto read =
-        document::read("apiVersion: ballast/v1\nkafka: {config: {zookeeper.set.acl: true}}", "x");
+    const auto read = document::read(
+        "apiVersion: ballast/v1\nkafka: {version: 3.9.2, config: {zookeeper.set.acl: true}}", "x");
     ASSERT_FALSE(read);
     EXPECT_EQ(read.error().front().key, "kafka.config.zookeeper.set.acl");
 }
