@@ -8,6 +8,7 @@
 #include "common/base/text.hpp"
 #include "common/cluster/ports.hpp"
 #include "common/document/members.hpp"
+#include "common/document/security_mode.hpp"
 #include "common/net/address.hpp"
 #include "common/yaml/yaml.hpp"
 
@@ -195,7 +196,14 @@ bool any_listener_accepts(const Kafka& kafka, std::string_view authentication) {
 }
 
 std::optional<Listener> listener_of_user(const Document& document, const DeclaredUser& user) {
-    for (const auto& listener : document.kafka.listeners) {
+    auto listeners = document.kafka.listeners;
+    // An implied `clients` comes last, so each added listener would take over the users' Secrets.
+    if (const auto clients = std::ranges::find(listeners, kClients, &Listener::name);
+        clients != listeners.end() && document.mode == SecurityMode::strict &&
+        has_current_defaults(document)) {
+        std::rotate(listeners.begin(), clients, clients + 1);
+    }
+    for (const auto& listener : listeners) {
         for (auto& way : by_authentication(listener)) {
             const bool is_issued =
                 uses_password(way) || (way.authentication == "mtls" && user.password_file.empty() &&

@@ -204,5 +204,18 @@ TEST(SecurityMode, OpeningsAreThoseThatOthersReachAndNobodyIntended) {
                 IsEmpty());
 }
 
+TEST(SecurityMode, AnAddedListenerDoesNotTakeOverTheUsersOfClients) {
+    const DeclaredUser billing{.name = "billing"};
+    const auto added = applied_to(created_on(Reach::network), kScramListener);
+    EXPECT_EQ(listener_of_user(added, billing).value_or(Listener{}).name, "clients");
+    EXPECT_EQ(listener_of_user(added, {.name = "billing", .listener = "secure"})
+                  .value_or(Listener{})
+                  .name,
+              "secure");
+    const auto made_strict = applied_to(of_earlier_release(kScramListener),
+                                        std::string("security: strict\n") + kScramListener);
+    EXPECT_EQ(listener_of_user(made_strict, billing).value_or(Listener{}).name, "secure");
+}
+
 }  // namespace
 }  // namespace ballast::document
