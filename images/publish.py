@@ -162,8 +162,7 @@ class Layout:
         metadata = chart_metadata(chart)
         if metadata["name"] == "ballast":
             set_value(chart, "  repository", registry)
-            # Another default would upgrade Kafka in clusters whose values name no version.
-            kafka = re.findall(r'(?m)^  version: "?([0-9.]+)', chart["values.yaml"].decode())[0]
+            kafka = re.findall(r'"ballast.default_kafka" }}([0-9.]+)', chart["templates/_existing.tpl"].decode())[0]
             if f"node:{metadata['appVersion']}-kafka-{kafka}" not in self.tags:
                 warn(
                     f"this release lacks Kafka {kafka}, the chart's default; set kafka.version"

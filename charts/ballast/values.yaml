@@ -3,8 +3,10 @@
 
 enabled: true                  # the usual condition of a subchart
 
+# security: open               # or strict; without it, a new cluster is strict and an existing one stays as it is
+
 kafka:
-  version: 3.9.2               # Kafka 4, e.g. 4.4.0, runs in KRaft mode
+  version: ""                  # empty keeps the running version, or installs 4.4.0; 3.9.2 runs with ZooKeeper
   replicas: 3                  # 1 to 100: a pod's ordinal is its broker ID, and controllers start at 100
   # pools: []                  # more brokers, e.g. [{name: large, firstId: 20, replicas: 3, storage: {size: 1Ti}}]
   racks: []                    # e.g. [a, b, c], assigned to the brokers round-robin
@@ -86,9 +88,9 @@ controllers:
 logging: {level: INFO, format: text}  # format is text or json
 healing: {}  # {deadBrokerAfter: 30m} re-replicates the partitions of one dead broker
 
-# authorization: {superUsers: [], allowEveryoneIfNoAclFound: false}
+# authorization: {superUsers: [admin], allowEveryoneIfNoAclFound: false}
 # secrets: {vault: {address: "", ca: "", login: kubernetes, role: ""}}
-# tls: {certificates: /secrets/my-tls, replication: false}
+# tls: {certificates: /secrets/my-tls, replication: true}
 # kerberos: {realm: "", kdc: [], keytab: /secrets/my-keytab/keytab}
 # oauth: {issuer: "", keys: "", audience: ""}
 

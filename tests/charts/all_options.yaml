@@ -1,4 +1,5 @@
 # Every option of the chart at once.
+security: open
 mirrors: [{name: old, sourceSecret: old-client, targetSecret: mirror-client}]
 kafka:
   version: 3.8.1

@@ -24,11 +24,14 @@ def find_helm():
     return helm
 
 
-def helm(verb, *options, release="demo"):
-    """What `helm VERB` ends with. A helm that was built from source knows no current Kubernetes."""
+def helm(verb, *options, release="demo", version="4.4.0"):
+    """What `helm VERB` ends with. A helm that was built from source knows no current Kubernetes.
+
+    Rendering needs a Kafka version, which the options can override.
+    """
     name = [release] if verb == "template" else []
-    return subprocess.run([find_helm(), verb, *name, CHART, "--kube-version=1.34.0", *options],
-                          capture_output=True, text=True, check=False)
+    return subprocess.run([find_helm(), verb, *name, CHART, "--kube-version=1.34.0", "--values=-", *options],
+                          input=f"kafka: {{version: '{version}'}}", capture_output=True, text=True, check=False)
 
 
 def render(*options):

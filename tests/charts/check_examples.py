@@ -53,6 +53,7 @@ PROMISES = {
 
 def check_configuration(objects: dict[str, Any]) -> Iterator[str]:
     document = yaml.safe_load(objects["ConfigMap/demo"]["data"]["cluster.yaml"])
+    document.setdefault("security", "strict")  # as a new cluster is
     document.pop("metrics", None)  # The agent would read these files, which exist only in a pod.
     with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
         yaml.safe_dump(document, file)

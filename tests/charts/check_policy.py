@@ -13,9 +13,10 @@ from policy import RULES
 VARIANTS = {
     "default": [],
     "all options": ["--values", chart.ALL_OPTIONS],
-    "Kafka 4": ["--set", "kafka.version=4.4.0"],
+    "ZooKeeper": ["--set", "kafka.version=3.9.2"],
+    "open": ["--set", "security=open"],
     "controllers": ["--set", "kafka.version=4.4.0,controllers.replicas=3,networkPolicy.enabled=true"],
-    "smallest": ["--set", "kafka.replicas=1,zookeeper.replicas=1,pdb.create=false"],
+    "smallest": ["--set", "kafka.version=3.9.2,kafka.replicas=1,zookeeper.replicas=1,pdb.create=false"],
 }
 
 

@@ -19,5 +19,5 @@ options=(
   --ignore-test deployment-replicas                             # there is one coordinator
   --ignore-test deployment-strategy                             # and never two
 )
-helm template demo "$here/../../charts/ballast" --kube-version 1.34.0 --set networkPolicy.enabled=true,controllers.replicas=3 |
+helm template demo "$here/../../charts/ballast" --kube-version 1.34.0 --set kafka.version=3.9.2,networkPolicy.enabled=true,controllers.replicas=3 |
   kube-score score - --kubernetes-version v1.34 --exit-one-on-warning --output-format ci "${options[@]}"

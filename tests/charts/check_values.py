@@ -22,8 +22,11 @@ POOL = "kafka.pools[0].name=large,kafka.pools[0].replicas=3,kafka.pools[0].stora
 
 # Spellings that cluster.yaml accepts.
 ACCEPTED = [
-    POOL + "20,kafka.replicas=0",
-    "kafka.jvm.heap=1.5Gi,kafka.resources.limits.memory=2.5Gi,zookeeper.jvm.heap=0.25g",
+    POOL + "20,kafka.replicas=0,kafka.version=3.9.2",
+    "security=open",
+    "security=strict",
+    "security=strict,kafka.version=3.9.2",
+    "kafka.version=3.9.2,kafka.jvm.heap=1.5Gi,kafka.resources.limits.memory=2.5Gi,zookeeper.jvm.heap=0.25g",
     "kafka.version=4.4.0,controllers.replicas=3,controllers.jvm.heap=0.5G",
     *(f"{AUTHENTICATION}={name}" for name in ("none", "mtls", "tls", "scram-sha-256", "SCRAM-SHA-512", "Scram-Sha-512")),
     *(f"{AUTHENTICATION}={names}" for names in ("PLAIN", "{scram-sha-512,plain}")),
@@ -49,6 +52,10 @@ REFUSED = [
     ("kafka.pools[0].name=large", "missing properties 'firstId', 'replicas', 'storage'"),
     ("kafka.replicas=three", "'/kafka/replicas': got string, want integer"),
     ("zookeeper.replicas=2", "'/zookeeper/replicas': value must be one of 0, 1, 3, 5, 7, 9"),
+    ("kafka.version=", "For a new cluster, write `kafka: {version: 4.4.0}`"),
+    ("kafka.version=null", "For an existing one, write the version that it runs, which is 3.9.2"),
+    ("security=none", "'/security': value must be one of 'strict', 'open'"),
+    ("security=strict,mirrors[0].name=old", "set `targetSecret: demo-user-mirror`"),
     ("kafka.version=5.0.0", "'/kafka/version'"),
     ("kafka.jvm.heap=big", "'/kafka/jvm/heap'"),
     ("kafka.jvm.heap=1.Gi", "'/kafka/jvm/heap'"),
@@ -108,13 +115,42 @@ def check_constants():
     for port in re.findall(r'" (\d{4,5})\b', names):
         if port not in ports:
             yield f"_names.tpl: port {port} is not in common/cluster/ports.hpp"
+    default = re.search(r"KAFKA_DEFAULT=(\S+)", (chart.ROOT / "common/scripts/kafka.sh").read_text())[1]
+    if f'"ballast.default_kafka" }}}}{default}{{{{' not in (chart.CHART / "templates/_existing.tpl").read_text():
+        yield f"_existing.tpl: the default is not Kafka {default}, which images/build has"
+
+
+def check_mode_is_left_to_coordinator():
+    """Rendered manifests must not change the security of the cluster that they are applied to."""
+    for version in ("3.9.2", "4.4.0"):
+        objects = chart.render("--set", f"kafka.version={version}")
+        document = objects["ConfigMap/demo"]["data"]["cluster.yaml"]
+        if found := re.findall(r"(?m)^ *(security|tls|authorization|listeners|users):", document):
+            yield f"the default values give Kafka {version} the keys {found}"
+        if "demo-user-admin" not in str(objects["Role/demo-coordinator"]):
+            yield "the coordinator cannot write the administrator's Secret"
+
+
+def check_secrets_and_pruning():
+    listener = LISTENER.replace("internal", "clusterip") + ",kafka.listeners[0].advertised=b{id}:9094,kafka.listeners[0]."
+    objects = chart.render("--set", "kafka.secrets={tls-kafka-0,kafka.example.org-tls}",
+                           "--set", listener + "certificates=/secrets/tls-{node}",
+                           "--set", listener + r"annotations.argocd\.argoproj\.io/sync-options=Replace=true")
+    volumes = objects["StatefulSet/demo-kafka"]["spec"]["template"]["spec"]["volumes"]
+    names = {one["secret"]["secretName"]: one["name"] for one in volumes if "secret" in one}
+    if names["tls-kafka-0"] != "secret-tls-kafka-0" or "." in names["kafka.example.org-tls"]:
+        yield f"the volumes of Secrets have changed or invalid names: {names}"
+    if "Replace=true,Prune=false" not in str(objects["Service/demo-kafka-a-0"]):
+        yield "Argo CD would prune a broker's Service that has other sync options"
 
 
 def main():
-    lint = chart.helm("lint", "--strict")
+    lint = chart.helm("lint", "--strict", version="")
     problems = [lint.stdout + lint.stderr] if lint.returncode else []
     problems += check_refusals()
     problems += check_constants()
+    problems += check_secrets_and_pruning()
+    problems += check_mode_is_left_to_coordinator()
     problems += check_document(sys.argv[1])
     problems += check_document(sys.argv[1], "--set", "kafka.racks={a,b}")
     problems += check_document(sys.argv[1], "--values", chart.ALL_OPTIONS)

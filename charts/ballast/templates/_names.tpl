@@ -33,7 +33,7 @@
 {{/* The roles that have pods, each with its first id. Kafka 4 has no ZooKeeper. */}}
 {{- define "ballast.roles" -}}
 kafka: 0
-{{- if and .Values.zookeeper.replicas (hasPrefix "3." .Values.kafka.version) }}
+{{- if and .Values.zookeeper.replicas (hasPrefix "3." (include "ballast.kafka_version" .)) }}
 zookeeper: 1
 {{- end }}
 {{- if (.Values.controllers).replicas }}
@@ -95,7 +95,7 @@ labels:
 {{- else if eq $part "coordinator" -}}
 {{- printf "%s/coordinator:%s" $repository $tag -}}
 {{- else -}}
-{{- printf "%s/node:%s-kafka-%s" $repository $tag $root.Values.kafka.version -}}
+{{- printf "%s/node:%s-kafka-%s" $repository $tag (include "ballast.kafka_version" $root) -}}
 {{- end -}}
 {{- end }}
 

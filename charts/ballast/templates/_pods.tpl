@@ -76,6 +76,11 @@ affinity:
 {{- end -}}
 {{- end }}
 
+{{/* Takes the name of a Secret. That of a volume has no dots, and at most 63 characters. */}}
+{{- define "ballast.secret_volume" -}}
+secret-{{ regexMatch "^[^.]{1,56}$" . | ternary . (sha256sum . | trunc 16) }}
+{{- end }}
+
 {{- define "ballast.default_affinity" -}}
 podAntiAffinity:
   preferredDuringSchedulingIgnoredDuringExecution:

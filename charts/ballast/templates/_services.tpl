@@ -11,8 +11,8 @@
 {{- define "ballast.check_listener" -}}
 {{- $listener := last . -}}
 {{- $place := printf "kafka.listeners: the listener %s" $listener.name -}}
-{{- $secret := regexFind "^/secrets/[^/{]+" ($listener.certificates | default "") | base -}}
-{{- if and (ne $secret ".") (not (has $secret ((first .).Values.kafka.secrets | default list))) -}}
+{{- $secret := regexFind "^/secrets/[^/]+" ($listener.certificates | default "") | base -}}
+{{- if and (ne $secret ".") (not (contains "{" $secret)) (not (has $secret ((first .).Values.kafka.secrets | default list))) -}}
 {{- fail (printf "%s takes its certificate from the Secret %s; add that name to kafka.secrets" $place $secret) -}}
 {{- end -}}
 {{- if ne (len ($listener.brokers | default list)) (len (include "ballast.listener_brokers" $listener | fromJson)) -}}
@@ -59,6 +59,12 @@ metadata:
     ballast.dev/broker-values: "true"
     {{- end }}
     {{- $annotations := mergeOverwrite (dict) ($is_broker | ternary $listener.annotations $listener.bootstrapAnnotations | default dict) ($own.annotations | default dict) }}
+    {{- /* The coordinator adds Prune=false only where the key is absent, because Argo CD would undo a change. */}}
+    {{- with get $annotations "argocd.argoproj.io/sync-options" }}
+    {{- if not (contains "Prune=" .) }}
+    {{- $_ := set $annotations "argocd.argoproj.io/sync-options" (print . ",Prune=false") }}
+    {{- end }}
+    {{- end }}
     {{- if eq "keep" (get $annotations "helm.sh/resource-policy") }}
     ballast.dev/outlives-release: "true"
     {{- end }}

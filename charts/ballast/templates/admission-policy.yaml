@@ -31,7 +31,18 @@ spec:
         object.spec.template.spec.containers
         .filter(c, !oldObject.spec.template.spec.containers.exists(old, old.image == c.image))
         .map(c, c.image.find('-kafka-[0-9][.][0-9][.]').find('[0-9][.][0-9]'))
+    - name: revoked # It changes with each revocation, so an earlier consent does not count.
+      expression: "has(params.data) && 'revoked-certificates' in params.data ? params.data['revoked-certificates'] : ''"
   validations:
+    - expression: >-
+        variables.revoked == '' ||
+        (has(params.metadata.annotations) && 'ballast.dev/end-revocations' in params.metadata.annotations &&
+         params.metadata.annotations['ballast.dev/end-revocations'] == variables.revoked) ||
+        !object.spec.template.spec.containers.exists(c, c.image.matches(':0[.][0-4][.][^/]*-kafka-') &&
+         !oldObject.spec.template.spec.containers.exists(old, old.image == c.image))
+      messageExpression: >-
+        'with Ballast 0.4.0, revoked certificates would work again; to accept that, run: kubectl annotate configmap '
+        + params.metadata.name + ' --overwrite ballast.dev/end-revocations=' + variables.revoked
     - expression: "variables.versions.all(v, v == '' || v >= variables.oldest)"
       messageExpression: >-
         'the data of this cluster needs Kafka ' + variables.oldest +

@@ -2,7 +2,7 @@
 {{- /* The document, which is the wish, and who is who. */ -}}
 {{- $name := include "ballast.name" . -}}
 {{- $document := dict "apiVersion" "ballast/v1" "name" $name "logging" .Values.logging -}}
-{{- range $section := list "authorization" "secrets" "tls" "kerberos" "oauth" "healing" "topics" "acls" "quotas" "groups" "confirmAccess" -}}
+{{- range $section := list "security" "authorization" "secrets" "tls" "kerberos" "oauth" "healing" "topics" "acls" "quotas" "groups" "confirmAccess" -}}
 {{- with index $.Values $section -}}
 {{- $_ := set $document $section . -}}
 {{- end -}}
@@ -47,6 +47,9 @@
 {{- range $role, $first_id := $roles -}}
 {{- $values := index $.Values (include "ballast.section" $role) -}}
 {{- $part := omit $values "pools" "image" "resources" "priorityClassName" "nodeSelector" "tolerations" "affinity" "topologySpreadConstraints" "storage" "rack" "secrets" "podLabels" "podAnnotations" "env" "extraVolumes" "extraVolumeMounts" "sidecars" "initContainers" "serviceAccountName" -}}
+{{- if eq $role "kafka" -}}
+{{- $_ := set $part "version" (include "ballast.kafka_version" $) -}}
+{{- end -}}
 {{- $dirs := $values.storage.dirs -}}
 {{- range $values.storage.volumes -}}
 {{- $dirs = append ($dirs | default (list "data")) (printf "/disks/%s/data" .name) -}}
@@ -97,6 +100,10 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   {{- include "ballast.metadata" (list . "cluster" "") | nindent 2 }}
+  {{- if not .Values.kafka.version }}
+  annotations:
+    ballast.dev/chart-chose-version: "true"
+  {{- end }}
 data:
   cluster.yaml: |
     {{- toYaml $document | nindent 4 }}

@@ -15,6 +15,27 @@
 {{- if and $present (not (dig "zookeeper" "replicas" 0 $present)) $roles.zookeeper -}}
 {{- fail (print "this cluster runs in KRaft mode, and these values select ZooKeeper" $keep $anew) -}}
 {{- end -}}
+{{- $version := include "ballast.kafka_version" . -}}
+{{- /* Values that lose their version have probably lost everything else too. 3.9.2 was the default until 0.4.0. */ -}}
+{{- with lookup "v1" "ConfigMap" .Release.Namespace (include "ballast.name" .) -}}
+{{- $before := dig "data" "cluster.yaml" "" . | fromYaml | dig "kafka" "version" "" -}}
+{{- if not (or $.Values.kafka.version (has $before (list "" "3.9.2")) (dig "annotations" "ballast.dev/chart-chose-version" "" .metadata)) -}}
+{{- fail (printf "the previous values set kafka.version to %s, and these do not set it; pass all your values with -f, including kafka.version" $before) -}}
+{{- end -}}
+{{- end -}}
+{{- /* Only here can a secret be refused before the release and the ConfigMap have it. */ -}}
+{{- if include "ballast.can_look_up" . -}}
+{{- range $secret := include "ballast.literal_secrets" . | fromJsonArray -}}
+{{- $is_new := true -}}
+{{- range list $present (include "ballast.previous" $ | fromYaml) -}}
+{{- $before := dig (first $secret) "config" (last $secret) "" . | toString -}}
+{{- $is_new = and $is_new (or (not $before) (hasPrefix "${" $before)) -}}
+{{- end -}}
+{{- if $is_new -}}
+{{- fail (printf "%s.config.%s is a literal secret, which anyone who may read ConfigMaps could see; put it into a Secret, list that in kafka.secrets, and write ${dir:/secrets/SECRET:KEY} as the value" (first $secret) (last $secret)) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
 {{- $first_ids := dict -}}
 {{- range .Values.kafka.pools -}}
 {{- $_ := set $first_ids .name (int .firstId) -}}
@@ -34,8 +55,8 @@
 {{- end -}}
 {{- end -}}
 {{- with dig "data" "oldest-kafka" "" $mark -}}
-{{- if semverCompare (printf "<%s.0" .) $.Values.kafka.version -}}
-{{- fail (printf "Kafka %s cannot read the data of this cluster, which needs %s or later%s%s" $.Values.kafka.version . $keep $anew) -}}
+{{- if semverCompare (printf "<%s.0" .) $version -}}
+{{- fail (printf "Kafka %s cannot read the data of this cluster, which needs %s or later%s%s" $version . $keep $anew) -}}
 {{- end -}}
 {{- end -}}
 {{- end }}

@@ -2,6 +2,9 @@
 {{- $name := include "ballast.name" . }}
 {{- $coordinator := list . "coordinator" }}
 {{- range .Values.mirrors }}
+{{- if and (not .targetSecret) (include "ballast.is_strict" $) }}
+{{- fail (printf "mirrors: %s needs a login for this cluster; add {name: mirror} to `users`, and set `targetSecret: %s-user-mirror`" .name $name) }}
+{{- end }}
 {{- $part := list $ (printf "mirror-%s" .name) }}
 ---
 apiVersion: apps/v1

@@ -182,7 +182,7 @@ spec:
             - {name: secrets, mountPath: /run/ballast}
             - {name: tmp, mountPath: /tmp}
             {{- range $values.secrets }}
-            - {name: secret-{{ . }}, mountPath: /secrets/{{ . }}, readOnly: true}
+            - {name: {{ include "ballast.secret_volume" . }}, mountPath: /secrets/{{ . }}, readOnly: true}
             {{- end }}
             {{- if $logs_in }}
             - {name: vault, mountPath: /var/run/secrets/vault, readOnly: true}
@@ -202,7 +202,7 @@ spec:
         - name: pki
           secret: {secretName: {{ $name }}-nodes, defaultMode: 0440}
         {{- range $values.secrets }}
-        - name: secret-{{ . }}
+        - name: {{ include "ballast.secret_volume" . }}
           secret: {secretName: {{ . }}, defaultMode: 0440}
         {{- end }}
         {{- if $logs_in }}

@@ -23,13 +23,14 @@ rules:
     resources: [secrets]
     resourceNames: [{{ $name }}-ca, {{ $name }}-nodes, {{ $name }}-user-credentials]
     verbs: [get, update, patch]
-  {{- $secrets := list }}
+  {{- /* The coordinator itself declares the administrator of a strict cluster. */}}
+  {{- $secrets := eq (toString .Values.security) "open" | ternary list (list (printf "%s-user-admin" $name)) }}
   {{- range .Values.users }}
   {{- if ne (lower (.authentication | default "")) "external" }}
   {{- $secrets = append $secrets (include "ballast.user_secret" (list $ .name)) }}
   {{- end }}
   {{- end }}
-  {{- with $secrets }}
+  {{- with uniq $secrets }}
   - apiGroups: [""]
     resources: [secrets]
     resourceNames: {{ toJson . }}
@@ -37,7 +38,7 @@ rules:
   {{- end }}
   - apiGroups: [""]
     resources: [configmaps]
-    resourceNames: [{{ $name }}-operations, {{ $name }}-inventories, {{ $name }}-born, {{ $name }}-status, {{ $name }}-hook, {{ $name }}-new-objects, {{ $name }}-ca-cert]
+    resourceNames: [{{ $name }}-operations, {{ $name }}-inventories, {{ $name }}-events, {{ $name }}-born, {{ $name }}-status, {{ $name }}-hook, {{ $name }}-new-objects, {{ $name }}-ca-cert]
     verbs: [get, update, patch, delete]
   - apiGroups: [""]
     resources: [configmaps]

@@ -1,9 +1,6 @@
 # What Kafka Connect needs in the cluster. These keys work in the chart's values and in cluster.yaml.
-kafka:
-  version: 4.4.0
-  listeners:
-    - {name: secure, port: 9095, type: internal, tls: true, authentication: scram-sha-512}
-authorization: {superUsers: []}
+security: strict
+kafka: {version: 4.4.0}
 topics:
   - {name: connect-configs, partitions: 1, replicas: 3, config: {cleanup.policy: compact}}
   - {name: connect-offsets, partitions: 25, replicas: 3, config: {cleanup.policy: compact}}

@@ -132,6 +132,7 @@ data:
         address: https://vault.example.org:8200
         login: kubernetes
         role: kafka
+    security: open
     tls:
       certificates: vault:pki/sign/kafka
       replication: true
@@ -259,7 +260,7 @@ spec:
         - ballast-coordinator
         env:
         - name: BALLAST_VALUES_CHECKSUM
-          value: a8f733517ce68551918e566d203198a0a56d62f8c1fb93b50071deee8eaaf43d
+          value: 93c58011b89739b15a5809b36e13e11ce0b86039b03f141bcfb98c53969580b3
         - name: BALLAST_POD_NAME
           valueFrom:
             fieldRef:
@@ -637,13 +638,30 @@ spec:
   containers:
   - args:
     - |
-      brokers=orders-kafka-bootstrap:9092
+      if grep -qs ':9092$' /admin/bootstrap.servers && grep '^  superUsers:' /born/cluster.yaml | grep -qw admin; then
+        brokers=$(cat /admin/bootstrap.servers)
+        cp /admin/client.properties /tmp/client
+      else
+        nc -w 10 orders-kafka-bootstrap 9092 -e true
+        setting() { sed -n "/^tls:/,/^[a-z]/s/^  $1: //p" /born/cluster.yaml; }
+        port=$(setting replicationPort)
+        brokers=$(grep -o '[^"]*\.orders-kafka\.[^"]*' /born/nodes.json | sed "s/$/:${port:-9091}/" | paste -sd ,)
+        [ "$(setting replication)" = true ] && protocol=SASL_SSL || protocol=SASL_PLAINTEXT
+        cat >/tmp/client <<LOGIN
+      security.protocol=$protocol
+      ssl.truststore.type=PEM
+      ssl.truststore.location=/nodes/ca.crt
+      sasl.mechanism=PLAIN
+      sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required \\
+        username="ballast-broker" password="$(head -n 1 /nodes/replication.password)";
+      LOGIN
+      fi
       tool() {
         java -Xmx64m -XX:TieredStopAtLevel=1 -cp '/opt/kafka/libs/*:/opt/kafka/tools-libs/*' "org.apache.kafka.tools.$@"
       }
-      tool TopicCommand --bootstrap-server "$brokers" --create --if-not-exists --topic helm-test
-      tool EndToEndLatency "$brokers" helm-test 1 all 100
-      tool TopicCommand --bootstrap-server "$brokers" --delete --topic helm-test
+      tool TopicCommand --bootstrap-server "$brokers" --command-config /tmp/client --create --if-not-exists --topic helm-test
+      tool EndToEndLatency "$brokers" helm-test 1 all 100 /tmp/client
+      tool TopicCommand --bootstrap-server "$brokers" --command-config /tmp/client --delete --topic helm-test
       echo "a record was written and read"
     command:
     - sh
@@ -666,6 +684,15 @@ spec:
     volumeMounts:
     - mountPath: /tmp
       name: tmp
+    - mountPath: /admin
+      name: secret-admin
+      readOnly: true
+    - mountPath: /born
+      name: born
+      readOnly: true
+    - mountPath: /nodes
+      name: nodes
+      readOnly: true
   enableServiceLinks: false
   imagePullSecrets:
   - name: registry
@@ -686,8 +713,27 @@ spec:
   - key: kafka
     operator: Exists
   volumes:
-  - emptyDir: {}
+  - emptyDir:
+      medium: Memory
+      sizeLimit: 16Mi
     name: tmp
+  - name: secret-admin
+    secret:
+      defaultMode: 288
+      optional: true
+      secretName: orders-user-admin
+  - configMap:
+      name: orders-born
+    name: born
+  - name: nodes
+    secret:
+      defaultMode: 288
+      items:
+      - key: ca.crt
+        path: ca.crt
+      - key: replication.password
+        path: replication.password
+      secretName: orders-nodes
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -819,6 +865,7 @@ rules:
   resourceNames:
   - orders-operations
   - orders-inventories
+  - orders-events
   - orders-born
   - orders-status
   - orders-hook
@@ -2424,6 +2471,13 @@ spec:
     apiVersion: v1
     kind: ConfigMap
   validations:
+  - expression: |-
+      variables.revoked == '' || (has(params.metadata.annotations) && 'ballast.dev/end-revocations' in params.metadata.annotations &&
+       params.metadata.annotations['ballast.dev/end-revocations'] == variables.revoked) ||
+      !object.spec.template.spec.containers.exists(c, c.image.matches(':0[.][0-4][.][^/]*-kafka-') &&
+       !oldObject.spec.template.spec.containers.exists(old, old.image == c.image))
+    messageExpression: '''with Ballast 0.4.0, revoked certificates would work again; to accept that, run: kubectl annotate
+      configmap '' + params.metadata.name + '' --overwrite ballast.dev/end-revocations='' + variables.revoked'
   - expression: variables.versions.all(v, v == '' || v >= variables.oldest)
     messageExpression: '''the data of this cluster needs Kafka '' + variables.oldest + '' or later; run helm upgrade with
       -f and your current values'''
@@ -2433,6 +2487,8 @@ spec:
   - expression: object.spec.template.spec.containers .filter(c, !oldObject.spec.template.spec.containers.exists(old, old.image
       == c.image)) .map(c, c.image.find('-kafka-[0-9][.][0-9][.]').find('[0-9][.][0-9]'))
     name: versions
+  - expression: 'has(params.data) && ''revoked-certificates'' in params.data ? params.data[''revoked-certificates''] : '''''
+    name: revoked
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

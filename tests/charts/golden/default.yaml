@@ -8,24 +8,18 @@ data:
         options: []
       racks: []
       replicas: 3
-      version: 3.9.2
+      version: 4.4.0
     logging:
       format: text
       level: INFO
     name: demo
     zookeeper:
-      config: {}
-      jvm:
-        options: []
-      replicas: 3
+      replicas: 0
   nodes.json: |
-    {"schema": 1, "cluster": "demo", "coordinator": "demo-coordinator.default.svc", "nodes": [
+    {"schema": 1, "cluster": "demo", "coordinator": "demo-coordinator.default.svc", "cluster_id": "7f9c3d13abc00ffe1d961A", "voting_brokers": 3, "nodes": [
       {"address":"demo-kafka-0.demo-kafka.default.svc.cluster.local","id":0,"name":"kafka-0","role":"kafka"},
       {"address":"demo-kafka-1.demo-kafka.default.svc.cluster.local","id":1,"name":"kafka-1","role":"kafka"},
-      {"address":"demo-kafka-2.demo-kafka.default.svc.cluster.local","id":2,"name":"kafka-2","role":"kafka"},
-      {"address":"demo-zookeeper-1.demo-zookeeper.default.svc.cluster.local","id":1,"name":"zookeeper-1","role":"zookeeper"},
-      {"address":"demo-zookeeper-2.demo-zookeeper.default.svc.cluster.local","id":2,"name":"zookeeper-2","role":"zookeeper"},
-      {"address":"demo-zookeeper-3.demo-zookeeper.default.svc.cluster.local","id":3,"name":"zookeeper-3","role":"zookeeper"}
+      {"address":"demo-kafka-2.demo-kafka.default.svc.cluster.local","id":2,"name":"kafka-2","role":"kafka"}
     ]}
 kind: ConfigMap
 metadata:
@@ -82,7 +76,7 @@ spec:
         - ballast-coordinator
         env:
         - name: BALLAST_VALUES_CHECKSUM
-          value: 10d00ff5c359cf9899cf9b793142a7795144315ca7fbc7a675d6b0338c0a5dd7
+          value: 061edd516762529223be8c8906789f9e137218717e7c02465d5de0588d8b70e7
         - name: BALLAST_POD_NAME
           valueFrom:
             fieldRef:
@@ -273,41 +267,6 @@ spec:
   policyTypes:
   - Ingress
 ---
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata:
-  labels:
-    app.kubernetes.io/component: zookeeper
-    app.kubernetes.io/instance: demo
-    app.kubernetes.io/managed-by: Helm
-    app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
-    helm.sh/chart: ballast-0.5.0
-  name: demo-zookeeper
-  namespace: default
-spec:
-  ingress:
-  - ports:
-    - port: 9404
-  - from:
-    - podSelector:
-        matchLabels:
-          app.kubernetes.io/instance: demo
-          app.kubernetes.io/name: ballast
-    ports:
-    - port: 7443
-    - port: 2181
-    - port: 3888
-    - port: 2888
-    - port: 2281
-  podSelector:
-    matchLabels:
-      app.kubernetes.io/component: zookeeper
-      app.kubernetes.io/instance: demo
-      app.kubernetes.io/name: ballast
-  policyTypes:
-  - Ingress
----
 apiVersion: v1
 kind: Pod
 metadata:
@@ -328,18 +287,35 @@ spec:
   containers:
   - args:
     - |
-      brokers=demo-kafka-bootstrap:9092
+      if grep -qs ':9092$' /admin/bootstrap.servers && grep '^  superUsers:' /born/cluster.yaml | grep -qw admin; then
+        brokers=$(cat /admin/bootstrap.servers)
+        cp /admin/client.properties /tmp/client
+      else
+        nc -w 10 demo-kafka-bootstrap 9092 -e true
+        setting() { sed -n "/^tls:/,/^[a-z]/s/^  $1: //p" /born/cluster.yaml; }
+        port=$(setting replicationPort)
+        brokers=$(grep -o '[^"]*\.demo-kafka\.[^"]*' /born/nodes.json | sed "s/$/:${port:-9091}/" | paste -sd ,)
+        [ "$(setting replication)" = true ] && protocol=SASL_SSL || protocol=SASL_PLAINTEXT
+        cat >/tmp/client <<LOGIN
+      security.protocol=$protocol
+      ssl.truststore.type=PEM
+      ssl.truststore.location=/nodes/ca.crt
+      sasl.mechanism=PLAIN
+      sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required \\
+        username="ballast-broker" password="$(head -n 1 /nodes/replication.password)";
+      LOGIN
+      fi
       tool() {
         java -Xmx64m -XX:TieredStopAtLevel=1 -cp '/opt/kafka/libs/*:/opt/kafka/tools-libs/*' "org.apache.kafka.tools.$@"
       }
-      tool TopicCommand --bootstrap-server "$brokers" --create --if-not-exists --topic helm-test
-      tool EndToEndLatency "$brokers" helm-test 1 all 100
-      tool TopicCommand --bootstrap-server "$brokers" --delete --topic helm-test
+      tool TopicCommand --bootstrap-server "$brokers" --command-config /tmp/client --create --if-not-exists --topic helm-test
+      tool EndToEndLatency "$brokers" helm-test 1 all 100 /tmp/client
+      tool TopicCommand --bootstrap-server "$brokers" --command-config /tmp/client --delete --topic helm-test
       echo "a record was written and read"
     command:
     - sh
     - -euc
-    image: ballast/node:0.5.0-kafka-3.9.2
+    image: ballast/node:0.5.0-kafka-4.4.0
     imagePullPolicy: Never
     name: record
     resources:
@@ -357,6 +333,15 @@ spec:
     volumeMounts:
     - mountPath: /tmp
       name: tmp
+    - mountPath: /admin
+      name: secret-admin
+      readOnly: true
+    - mountPath: /born
+      name: born
+      readOnly: true
+    - mountPath: /nodes
+      name: nodes
+      readOnly: true
   enableServiceLinks: false
   nodeSelector:
     kubernetes.io/arch: amd64
@@ -370,8 +355,27 @@ spec:
     seccompProfile:
       type: RuntimeDefault
   volumes:
-  - emptyDir: {}
+  - emptyDir:
+      medium: Memory
+      sizeLimit: 16Mi
     name: tmp
+  - name: secret-admin
+    secret:
+      defaultMode: 288
+      optional: true
+      secretName: demo-user-admin
+  - configMap:
+      name: demo-born
+    name: born
+  - name: nodes
+    secret:
+      defaultMode: 288
+      items:
+      - key: ca.crt
+        path: ca.crt
+      - key: replication.password
+        path: replication.password
+      secretName: demo-nodes
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -411,25 +415,6 @@ spec:
       app.kubernetes.io/instance: demo
       app.kubernetes.io/name: ballast
 ---
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  labels:
-    app.kubernetes.io/component: zookeeper
-    app.kubernetes.io/instance: demo
-    app.kubernetes.io/managed-by: Helm
-    app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
-    helm.sh/chart: ballast-0.5.0
-  name: demo-zookeeper
-  namespace: default
-spec:
-  selector:
-    matchLabels:
-      app.kubernetes.io/component: zookeeper
-      app.kubernetes.io/instance: demo
-      app.kubernetes.io/name: ballast
----
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -465,8 +450,19 @@ rules:
 - apiGroups:
   - ''
   resourceNames:
+  - demo-user-admin
+  resources:
+  - secrets
+  verbs:
+  - get
+  - update
+  - delete
+- apiGroups:
+  - ''
+  resourceNames:
   - demo-operations
   - demo-inventories
+  - demo-events
   - demo-born
   - demo-status
   - demo-hook
@@ -671,42 +667,6 @@ spec:
     app.kubernetes.io/name: ballast
 ---
 apiVersion: v1
-kind: Service
-metadata:
-  labels:
-    app.kubernetes.io/component: zookeeper
-    app.kubernetes.io/instance: demo
-    app.kubernetes.io/managed-by: Helm
-    app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
-    helm.sh/chart: ballast-0.5.0
-  name: demo-zookeeper
-  namespace: default
-spec:
-  clusterIP: None
-  ports:
-  - name: agent
-    port: 7443
-    targetPort: agent
-  - name: clients
-    port: 2181
-    targetPort: clients
-  - name: election
-    port: 3888
-    targetPort: election
-  - name: metrics
-    port: 9404
-    targetPort: metrics
-  - name: quorum
-    port: 2888
-    targetPort: quorum
-  publishNotReadyAddresses: true
-  selector:
-    app.kubernetes.io/component: zookeeper
-    app.kubernetes.io/instance: demo
-    app.kubernetes.io/name: ballast
----
-apiVersion: v1
 automountServiceAccountToken: false
 kind: ServiceAccount
 metadata:
@@ -771,7 +731,7 @@ spec:
         - /usr/bin/ballast-agent
         command:
         - ballast-init
-        image: ballast/node:0.5.0-kafka-3.9.2
+        image: ballast/node:0.5.0-kafka-4.4.0
         imagePullPolicy: Never
         livenessProbe:
           failureThreshold: 6
@@ -854,7 +814,7 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.name
-        image: ballast/node:0.5.0-kafka-3.9.2
+        image: ballast/node:0.5.0-kafka-4.4.0
         imagePullPolicy: Never
         name: join
         resources:
@@ -942,230 +902,3 @@ spec:
       resources:
         requests:
           storage: 10Gi
----
-apiVersion: apps/v1
-kind: StatefulSet
-metadata:
-  annotations:
-    ballast.dev/budgets: 'true'
-    ballast.dev/replicas: '3'
-    ballast.dev/storage: 5Gi
-  labels:
-    app.kubernetes.io/component: zookeeper
-    app.kubernetes.io/instance: demo
-    app.kubernetes.io/managed-by: Helm
-    app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
-    helm.sh/chart: ballast-0.5.0
-  name: demo-zookeeper
-  namespace: default
-spec:
-  ordinals:
-    start: 1
-  podManagementPolicy: Parallel
-  selector:
-    matchLabels:
-      app.kubernetes.io/component: zookeeper
-      app.kubernetes.io/instance: demo
-      app.kubernetes.io/name: ballast
-  serviceName: demo-zookeeper
-  template:
-    metadata:
-      labels:
-        app.kubernetes.io/component: zookeeper
-        app.kubernetes.io/instance: demo
-        app.kubernetes.io/name: ballast
-    spec:
-      affinity:
-        podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-          - podAffinityTerm:
-              labelSelector:
-                matchLabels:
-                  app.kubernetes.io/component: zookeeper
-                  app.kubernetes.io/instance: demo
-                  app.kubernetes.io/name: ballast
-              topologyKey: kubernetes.io/hostname
-            weight: 100
-      automountServiceAccountToken: false
-      containers:
-      - args:
-        - --node-dir
-        - /ballast/node
-        - --agent
-        - /usr/bin/ballast-agent
-        command:
-        - ballast-init
-        image: ballast/node:0.5.0-kafka-3.9.2
-        imagePullPolicy: Never
-        livenessProbe:
-          failureThreshold: 6
-          httpGet:
-            path: /livez
-            port: probes
-          periodSeconds: 10
-          timeoutSeconds: 5
-        name: zookeeper
-        ports:
-        - containerPort: 7443
-          name: agent
-        - containerPort: 2181
-          name: clients
-        - containerPort: 3888
-          name: election
-        - containerPort: 9404
-          name: metrics
-        - containerPort: 7080
-          name: probes
-        - containerPort: 2888
-          name: quorum
-        readinessProbe:
-          failureThreshold: 2
-          httpGet:
-            path: /readyz
-            port: probes
-          periodSeconds: 1
-          timeoutSeconds: 5
-        resources:
-          limits:
-            memory: 512Mi
-          requests:
-            cpu: 50m
-            memory: 512Mi
-        securityContext:
-          allowPrivilegeEscalation: false
-          capabilities:
-            drop:
-            - ALL
-          readOnlyRootFilesystem: true
-        startupProbe:
-          failureThreshold: 21600
-          httpGet:
-            path: /startupz
-            port: probes
-          periodSeconds: 1
-          timeoutSeconds: 5
-        volumeMounts:
-        - mountPath: /ballast
-          name: data
-        - mountPath: /run/ballast
-          name: secrets
-        - mountPath: /tmp
-          name: tmp
-      enableServiceLinks: false
-      initContainers:
-      - args:
-        - join
-        - --node-dir
-        - /ballast/node
-        - --nodes
-        - /cluster/nodes.json
-        - --document
-        - /cluster/cluster.yaml
-        - --pki
-        - /pki
-        - --secrets-dir
-        - /run/ballast
-        - --born
-        - /born/claims
-        - --kafka-home
-        - /opt/kafka
-        - --java-home
-        - /opt/java
-        - --archive-dir
-        - /opt/archives
-        command:
-        - ballast-agent
-        env:
-        - name: POD_NAME
-          valueFrom:
-            fieldRef:
-              fieldPath: metadata.name
-        image: ballast/node:0.5.0-kafka-3.9.2
-        imagePullPolicy: Never
-        name: join
-        resources:
-          limits:
-            memory: 512Mi
-          requests:
-            cpu: 50m
-            memory: 512Mi
-        securityContext:
-          allowPrivilegeEscalation: false
-          capabilities:
-            drop:
-            - ALL
-          readOnlyRootFilesystem: true
-        terminationMessagePolicy: FallbackToLogsOnError
-        volumeMounts:
-        - mountPath: /ballast
-          name: data
-        - mountPath: /run/ballast
-          name: secrets
-        - mountPath: /tmp
-          name: tmp
-        - mountPath: /cluster
-          name: cluster
-        - mountPath: /born
-          name: born
-        - mountPath: /pki/ca.crt
-          name: pki
-          subPath: ca.crt
-        - mountPath: /pki/replication.password
-          name: pki
-          subPath: replication.password
-        - mountPath: /pki/node.crt
-          name: pki
-          subPathExpr: $(POD_NAME).crt
-        - mountPath: /pki/node.key
-          name: pki
-          subPathExpr: $(POD_NAME).key
-      nodeSelector:
-        kubernetes.io/arch: amd64
-      securityContext:
-        fsGroup: 10001
-        fsGroupChangePolicy: OnRootMismatch
-        runAsGroup: 10001
-        runAsNonRoot: true
-        runAsUser: 10001
-        seccompProfile:
-          type: RuntimeDefault
-      terminationGracePeriodSeconds: 300
-      topologySpreadConstraints:
-      - labelSelector:
-          matchLabels:
-            app.kubernetes.io/component: zookeeper
-            app.kubernetes.io/instance: demo
-            app.kubernetes.io/name: ballast
-        maxSkew: 1
-        topologyKey: topology.kubernetes.io/zone
-        whenUnsatisfiable: ScheduleAnyway
-      volumes:
-      - emptyDir:
-          medium: Memory
-          sizeLimit: 8Mi
-        name: secrets
-      - emptyDir: {}
-        name: tmp
-      - configMap:
-          name: demo
-        name: cluster
-      - configMap:
-          name: demo-born
-          optional: true
-        name: born
-      - name: pki
-        secret:
-          defaultMode: 288
-          secretName: demo-nodes
-  updateStrategy:
-    type: OnDelete
-  volumeClaimTemplates:
-  - metadata:
-      name: data
-    spec:
-      accessModes:
-      - ReadWriteOnce
-      resources:
-        requests:
-          storage: 5Gi
