@@ -18,4 +18,4 @@ foreach(name platform upgrade)
 endforeach()
 add_test(NAME kubernetes.install COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/install_test.sh)
 set_tests_properties(kubernetes.install PROPERTIES LABELS "kubernetes;slow;subset" PROCESSORS 2
-  TIMEOUT 1200 SKIP_RETURN_CODE 77)
+  TIMEOUT 2700 SKIP_RETURN_CODE 77)

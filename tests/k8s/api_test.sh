@@ -14,7 +14,8 @@ source "$here/release.sh"
 source "$here/../integration/operator/api_scenario.sh"
 steps=(install_kraft scenario back_to_the_chart)
 values=(--set 'zookeeper.replicas=0,controllers.replicas=1'
-  --set-json 'kafka.listeners=[{"name":"login","port":9095,"type":"internal","tls":true,"authentication":"scram-sha-512"}]')
+  --set-json 'kafka.listeners=[{"name":"login","port":9095,"type":"internal","tls":true,"authentication":"scram-sha-512"},
+  {"name":"clients","port":9092,"type":"internal"}]')
 api_url=https://demo-coordinator.default.svc:8443
 pods=5
 quorum=controller

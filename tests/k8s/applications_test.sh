@@ -42,36 +42,6 @@ yaml.safe_dump_all([o for o in objects if "helm.sh/hook" not in o["metadata"].ge
 ' | kube create --dry-run=server --validate=strict -f -
 }
 
-# produce_as USER [SED]: a pod that has only the Secret writes a record, with its properties edited.
-produce_as() {
-  produce_with default "demo-user-$1" "${2:-}"
-}
-
-produce_with() { # NAMESPACE SECRET [SED]
-  kube -n "$1" create -f - <<POD
-apiVersion: v1
-kind: Pod
-metadata: {name: application}
-spec:
-  restartPolicy: Never
-  containers:
-    - name: application
-      image: $(node_image)
-      command: [sh, -euc]
-      args:
-        - |
-          sed '${3:-}' /etc/kafka/client.properties >/tmp/client
-          java -XX:TieredStopAtLevel=1 -cp '/opt/kafka/libs/*:/opt/kafka/tools-libs/*' \\
-            org.apache.kafka.tools.VerifiableProducer --topic orders --max-messages 1 \\
-            --bootstrap-server "\$(cat /etc/kafka/bootstrap.servers)" --producer.config /tmp/client
-      volumeMounts: [{name: kafka, mountPath: /etc/kafka}]
-  volumes: [{name: kafka, secret: {secretName: $2}}]
-POD
-  says '^(Succeeded|Failed)$' kube -n "$1" get pod application -o 'jsonpath={.status.phase}'
-  kube -n "$1" logs application
-  kube -n "$1" delete pod application --now
-}
-
 application() {
   local plain='s/SCRAM-SHA-512/PLAIN/; s/scram.ScramLogin/plain.PlainLogin/'
   check "an application produces with only the mounted Secret" prints '"acked":1' produce_as billing
@@ -158,10 +128,6 @@ mirror() {
   # A user that only leaves the values stays, and its certificate would block the CA rotation.
   check "and so is its user" ballast user delete mirror --yes
   kube delete pod,service old
-}
-
-secret_value() {
-  kube get secret "$1" -o "jsonpath={.data.$2}" | base64 -d
 }
 
 rotate_ca() {

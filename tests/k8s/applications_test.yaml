@@ -1,4 +1,5 @@
 # One values file for a TLS cluster with a topic and users, on a host with two cores.
+security: open
 kafka:
   version: 4.4.0
   jvm: {options: ["-XX:TieredStopAtLevel=1"]}
@@ -8,6 +9,7 @@ kafka:
   listeners:
     - {name: secure, port: 9095, type: internal, tls: true, authentication: [scram-sha-512, plain]}
     - {name: mutual, port: 9096, type: internal, tls: true, authentication: mtls}
+    - {name: clients, port: 9092, type: internal}
 authorization: {superUsers: [], allowEveryoneIfNoAclFound: true}
 topics: [{name: orders, partitions: 3, config: {retention.ms: 604800000}}]
 users:

@@ -213,7 +213,8 @@ told() {
 
 # Another cluster beside the first: its broker cannot start, and says why instead of ending again and again.
 refused_option() {
-  in_node helm install other "$chart" --no-hooks --set kafka.replicas=1,zookeeper.replicas=1 --set 'kafka.jvm.options={-XX:NoSuchOption}' >/dev/null
+  in_node helm install other "$chart" --no-hooks --values "$here/open.yaml" \
+    --set kafka.replicas=1,zookeeper.replicas=1 --set 'kafka.jvm.options={-XX:NoSuchOption}' >/dev/null
   check "a JVM option that does not exist is told" other_tells JVM_OPTION_REFUSED
   check "and the pod is not started again and again" test \
     "$(kube get pod other-kafka-0 -o 'jsonpath={.status.containerStatuses[0].restartCount}')" = 0

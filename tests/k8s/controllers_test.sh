@@ -14,7 +14,8 @@ newest=4.4.0
 steps=(born_without installed_again without_quorum forget with_zookeeper reverted migrated attached newer
   fewer_and_more forget)
 repeats=(installed_again newer fewer_and_more)
-logins=(--set-json 'kafka.listeners=[{"name":"login","port":9095,"type":"internal","tls":true,"authentication":"scram-sha-512"}]'
+logins=(--set-json 'kafka.listeners=[{"name":"login","port":9095,"type":"internal","tls":true,"authentication":"scram-sha-512"},
+  {"name":"clients","port":9092,"type":"internal"}]'
   --set authorization.allowEveryoneIfNoAclFound=true)
 
 count_nodes() {

@@ -53,7 +53,7 @@ NODE
   cat >"$1/cluster.yaml" <<'DOCUMENT'
 apiVersion: ballast/v1
 name: demo
-kafka: {replicas: 1}
+kafka: {version: 3.9.2, replicas: 1}
 zookeeper: {replicas: 1}
 DOCUMENT
 }

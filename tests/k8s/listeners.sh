@@ -14,10 +14,10 @@ with_listeners() {
     entries+=("{\"id\": $id, \"advertised\": \"${hosts[id]}.kafka.test:8443\"}")
   done
   helm_waits upgrade "${mounted[@]}" --set "kafka.replicas=$1,users[3].name=partner,users[3].listener=outside" \
-    --set-json 'kafka.listeners[2]={"name": "outside", "port": 9097, "type": "clusterip", "tls": true,
+    --set-json 'kafka.listeners[3]={"name": "outside", "port": 9097, "type": "clusterip", "tls": true,
       "authentication": ["scram-sha-512", "plain"], "certificates": "/secrets/public-tls", "bootstrap": "any.kafka.test:8443",
       "brokers": ['"$(IFS=, && echo "${entries[*]}")"']}' \
-    --set-json 'kafka.listeners[3]={"name": "partners", "port": 9098, "type": "internal", "tls": true,
+    --set-json 'kafka.listeners[4]={"name": "partners", "port": 9098, "type": "internal", "tls": true,
       "authentication": "mtls", "certificates": "/secrets/public-tls"}' "${@:2}"
 }
 
@@ -37,7 +37,7 @@ public_secret() {
 outside() {
   printf '127.0.0.1 %s.kafka.test\n' any "${hosts[@]}" >"$work/hosts.$BASHPID"
   # shellcheck disable=SC2016  # for the shell inside
-  in_cluster env LOCALDOMAIN=cluster.local RES_OPTIONS=ndots:5 sh -c 'mount --bind "$0" /etc/hosts && exec "$@"' "$work/hosts.$BASHPID" "$@"
+  with_names sh -c 'mount --bind "$0" /etc/hosts && exec "$@"' "$work/hosts.$BASHPID" "$@"
 }
 
 start_haproxy() {
@@ -143,7 +143,7 @@ own_addresses() {
   check "a broker without an address is refused" fails_with 'broker 3 has no address' with_listeners 3 --set kafka.replicas=4
   check "with its entry, it is added" with_listeners 4
   check "and advertises that address" prints 'delta.kafka.test:8443' kcat_as partner -L
-  # It replays the creation and the deletion of the user `mirror` at once (KeepScramUsers.java).
+  # It replays the creation and the deletion of the user `mirror` at once (KafkaCorrections.java).
   check "where the users can log in" says 'from broker 3' kcat_as partner -L -b delta.kafka.test:8443
   check "it leaves together with its entry" with_listeners 3
   check "and then its Service" says NotFound kube get service demo-kafka-outside-3

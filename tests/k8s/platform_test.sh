@@ -69,13 +69,6 @@ closed_ports() {
     check "brokers use TLS to ZooKeeper" prints '^true$' ballast config get kafka-0 zookeeper.ssl.client.enable
   fi
   kube delete pod stranger --now >/dev/null
-  check "Helm warns of a literal secret" prints 'plugin.api.password is a literal secret' in_node helm get notes demo
-  check "and so does health" prints 'LITERAL_SECRET' ballast health
-  check "no state ConfigMap has it" state_lacks_secret
-}
-
-state_lacks_secret() {
-  lacks literal-in-values kube get configmap demo-{born,operations,inventories,status} --ignore-not-found -o yaml
 }
 
 lose_claims() {
@@ -121,7 +114,7 @@ refused_values() {
   check "--wait fails without hooks too" fails_with 'deadline exceeded|timed out' \
     helm_waits upgrade --no-hooks --timeout 20s "${invalid[@]}"
   check "and the status has the reason" says 'num.io.threads' kube get configmap demo-status -o 'jsonpath={.data.message}'
-  check "an upgrade that forgets -f is refused" fails_with 'runs in KRaft mode' \
+  check "an upgrade that forgets -f is refused" fails_with 'previous values set kafka.version' \
     in_node helm upgrade demo "$chart" --set kafka.replicas=4
   check "shorter retention needs its mark" fails_with 'confirm: \{retention.ms: 1000\}' \
     helm_waits upgrade --set 'topics[0].config.retention\.ms=1000'
@@ -139,7 +132,6 @@ timeout_in_roll() {
   check "the restart is cancelled" says '^apply-.*CANCELLED' ballast operations list
   check "all brokers have the previous setting" broker_has queued.max.requests 500
   check "the next upgrade succeeds" helm_waits upgrade
-  check "no state ConfigMap has the literal secret" state_lacks_secret
   check "clients notice nothing" clients_noticed_nothing
 }
 

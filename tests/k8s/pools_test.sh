@@ -227,7 +227,7 @@ uninstall() {
 
 fresh() {
   local pool=(--set kafka.replicas=0 --set-json "kafka.pools=[$large]")
-  values=("${base[@]}")
+  values=("${base[@]}" --set security=open)
   remove_release
   pods=3
   check "a new cluster starts with only a pool" helm_waits install "${pool[@]}" --set 'kafka.pools[0].replicas=1'

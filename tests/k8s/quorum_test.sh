@@ -14,7 +14,8 @@ source "$here/release.sh"
 # shellcheck source=tests/k8s/quorum_recovery.sh
 source "$here/quorum_recovery.sh"
 newest=4.4.0
-values=(--values "$here/cluster_test.yaml" --set kafka.version="$newest" --set authorization.allowEveryoneIfNoAclFound=true)
+values=(--values "$here/cluster_test.yaml" --set kafka.version="$newest" --set security=open
+  --set authorization.allowEveryoneIfNoAclFound=true)
 steps=(combined confirmed repair recover_quorum dedicated no_way_back encrypted plaintext)
 repeats=(plaintext)
 pods=4

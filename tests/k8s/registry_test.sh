@@ -64,7 +64,7 @@ published() {
   check "unless it is to be replaced" push --replace
 
   check "Helm installs from the registry" from_registry install demo ballast --values "$here/cluster_test.yaml" \
-    --set kafka.version=4.4.0,kafka.replicas=1 --wait
+    --set security=open,kafka.replicas=1 --wait
   check "the broker's image was pulled from there" prints "^$registry/$node$" node_image
   check "a record is written and read" in_node helm test demo
   check "the other chart attaches to the cluster" from_registry install attached ballast-attach \

@@ -38,8 +38,8 @@ check() {
 
 # Without hooks, Helm neither waits for the values nor fails if the coordinator refuses them.
 helm_demo() { # install or upgrade, and more options
-  in_node "${helm:-helm}" "$1" demo "$chart" --values "$here/cluster_test.yaml" --no-hooks "${@:2}" >/dev/null &&
-    coordinator_answers
+  in_node "${helm:-helm}" "$1" demo "$chart" --values "$here/cluster_test.yaml" --values "${pinned:-$here/open.yaml}" \
+    --no-hooks "${@:2}" >/dev/null && coordinator_answers
 }
 
 helm_waits() { # VERB [OPTION...], with the test's $values
@@ -67,7 +67,8 @@ install_release_of() {
     in_node ctr images tag --force "$image" "${image/\/ballast\//\/released\/}" >/dev/null
   done
   "$here/load" "$2"
-  helm=helm3 chart=$tree/charts/ballast helm_demo install "${values[@]}" --set image.repository=released,image.pullPolicy=Never
+  helm=helm3 chart=$tree/charts/ballast pinned=/dev/null helm_demo install "${values[@]}" \
+    --set image.repository=released,image.pullPolicy=Never
 }
 
 jvms() {
@@ -80,7 +81,7 @@ password_of() { # USER
 }
 
 node_image() {
-  kube get pod demo-kafka-0 -o 'jsonpath={.spec.containers[0].image}'
+  kube get pods --all-namespaces --field-selector metadata.name=demo-kafka-0 -o 'jsonpath={.items[0].spec.containers[0].image}'
 }
 
 # The pod of the current values runs. It is Ready only later, when they are applied.
@@ -187,6 +188,10 @@ install() { # [OPTION...] of Helm
   check "and say so themselves" settled
   check "ballast status" ballast status
   check "a record is written and read" in_node helm test demo
+  has_public_cas
+}
+
+has_public_cas() {
   check "a broker's pod has the public CAs" \
     kube exec demo-kafka-0 -- grep -q 'BEGIN CERTIFICATE' /etc/ssl/certs/ca-certificates.crt
   check "OpenSSL finds them and its legacy ciphers in the coordinator's pod" \
@@ -212,6 +217,11 @@ in_cluster() {
   in_node unshare --mount --propagation private sh -c 'mount --bind "$0" /etc/resolv.conf && exec "$@"' "$RIG_RUN/resolv.conf" "$@"
 }
 
+# Also with the short names that a pod resolves.
+with_names() {
+  in_cluster env LOCALDOMAIN=cluster.local RES_OPTIONS=ndots:5 "$@"
+}
+
 # Nothing was refused, lost or doubled. The judge ends when it is told to, and reads all back.
 clients_noticed_nothing() {
   pkill -INT --parent "$clients" 2>/dev/null || kill -INT "$clients"
@@ -235,6 +245,40 @@ report["missed"] = sum(consumer["missed"] for consumer in report["consumers"])
 faults = ("lost", "duplicated", "unread", *sys.argv[1:])
 print({key: report[key] for key in ("acknowledged", "failed", "strict_failed", *faults)})
 sys.exit(not report["acknowledged"] or any(report[key] for key in faults))' "$@" <"$work/report" >&3
+}
+
+secret_value() {
+  kube get secret "$1" -o "jsonpath={.data.$2}" | base64 -d
+}
+
+# produce_as USER [SED]: a pod that has only the Secret writes a record, with its properties edited.
+produce_as() {
+  produce_with default "demo-user-$1" "${2:-}"
+}
+
+produce_with() { # NAMESPACE SECRET [SED [TOPIC]]
+  kube -n "$1" create -f - <<POD
+apiVersion: v1
+kind: Pod
+metadata: {name: application}
+spec:
+  restartPolicy: Never
+  containers:
+    - name: application
+      image: $(node_image)
+      command: [sh, -euc]
+      args:
+        - |
+          sed '${3:-}' /etc/kafka/client.properties >/tmp/client
+          java -XX:TieredStopAtLevel=1 -cp '/opt/kafka/libs/*:/opt/kafka/tools-libs/*' \\
+            org.apache.kafka.tools.VerifiableProducer --topic ${4:-orders} --max-messages 1 \\
+            --bootstrap-server "\$(cat /etc/kafka/bootstrap.servers)" --producer.config /tmp/client
+      volumeMounts: [{name: kafka, mountPath: /etc/kafka}]
+  volumes: [{name: kafka, secret: {secretName: $2}}]
+POD
+  says '^(Succeeded|Failed)$' kube -n "$1" get pod application -o 'jsonpath={.status.phase}'
+  kube -n "$1" logs application
+  kube -n "$1" delete pod application --now
 }
 
 delete_each() {
@@ -296,6 +340,7 @@ on_exit() {
     fi
   fi
   [ -z "${clients:-}" ] || pkill -KILL --parent "$clients" || true
+  ! declare -F stop_watching >/dev/null || stop_watching || true
   [ ! -e "$work/proxy.pid" ] || kill "$(cat "$work/proxy.pid")" || true
   [ "$was_up" = yes ] || "$here/down"
   rm -rf "$work"

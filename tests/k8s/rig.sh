@@ -43,7 +43,7 @@ node_pid() {
 start_with_images() {
   local scripts image
   scripts=$(dirname "${BASH_SOURCE[0]}")
-  "$scripts/../../images/build" --yes --preset "${BALLAST_PRESET:-release}" --output "$1"
+  "$scripts/../../images/build" --yes --kafka 3.9.2 --preset "${BALLAST_PRESET:-release}" --output "$1"
   "$scripts/up"
   for image in "$1"/*.tar; do
     in_node ctr images import "$image"

@@ -8,7 +8,7 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 source "$here/rig.sh"
 # shellcheck source=tests/k8s/release.sh
 source "$here/release.sh"
-steps=(spread drains no_coordinator no_eviction cut_off lost_worker uninstall)
+steps=(spread shared_worker drains no_coordinator no_eviction cut_off lost_worker uninstall)
 workers=3
 
 install_example() {
@@ -36,6 +36,20 @@ spread() {
   check "the zones are the racks" prints '^zone-1 zone-2 zone-3$' racks
   check "the cluster is healthy" settled
   check "a zone may fail" says '^yes: .*zone-1, which has .*controller-' ballast may-stop --rack zone-1
+}
+
+# The volumes are local to their workers, so this takes a second release.
+shared_worker() {
+  local crowded=(kube exec deploy/crowded-coordinator -- ballast health)
+  check "spread pods are no finding" lacks PODS_SHARE_NODE ballast health
+  check "a second cluster is installed on one worker" in_node helm install crowded "$chart" --wait \
+    --set image.pullPolicy=Never --set kafka.version=4.4.0 --set kafka.storage.size=1Gi \
+    --set-json 'kafka.nodeSelector={"kubernetes.io/hostname": "worker-1"}'
+  check "health names the shared worker and a free one" \
+    says 'share the Kubernetes node worker-1, .*without a majority, while worker-2' "${crowded[@]}"
+  check "which is information" "${crowded[@]}"
+  in_node helm uninstall crowded --wait >/dev/null
+  kube delete pvc --selector app.kubernetes.io/instance=crowded >/dev/null
 }
 
 drain_and_uncordon() { # WORKER
