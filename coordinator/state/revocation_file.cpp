@@ -13,6 +13,11 @@ Revocations read_revocations(const ClusterFolder& folder) {
 Result<void> write_revocations(const ClusterFolder& folder, const Revocations& list,
                                FileCalls& calls) {
     TRY_VOID(store_private_file(folder.root / kRevocationsPath, revocations_text(list), calls));
+    return note_revocations_for_downgrade(folder, list, calls);
+}
+
+Result<void> note_revocations_for_downgrade(const ClusterFolder& folder, const Revocations& list,
+                                            FileCalls& calls) {
     return revoked_certificate_names(list).empty()
                ? Result<void>()
                : note_downgrade_harm(

@@ -5,9 +5,11 @@ foreach(layout local hosts)
 endforeach()
 add_test(NAME released_test.487a5672.update
   COMMAND ${own_network} ${CMAKE_CURRENT_SOURCE_DIR}/update_test 487a5672)
+add_test(NAME released_test.487a5672.revocation
+  COMMAND ${own_network} ${CMAKE_CURRENT_SOURCE_DIR}/revocation_test 487a5672)
 add_test(NAME released_test.2568040.stopped
   COMMAND ${own_network} ${CMAKE_CURRENT_SOURCE_DIR}/stopped_test 2568040)
 set_tests_properties(released_test.487a5672.local released_test.487a5672.hosts
-  released_test.487a5672.update released_test.2568040.stopped
+  released_test.487a5672.update released_test.487a5672.revocation released_test.2568040.stopped
   PROPERTIES LABELS "integration;slow" PROCESSORS 2
   TIMEOUT 1500 SKIP_RETURN_CODE 77 ENVIRONMENT "BALLAST_BIN=${BALLAST_BIN}")
