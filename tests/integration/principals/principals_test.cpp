@@ -33,6 +33,7 @@ kafka:
     - {{name: words, port: 9102, type: name, authentication: scram-sha-512, advertised: "localhost:9102"}}
     - {{name: tickets, port: 9103, type: name, authentication: kerberos, advertised: "localhost:9103"}}
     - {{name: tokens, port: 9104, type: name, authentication: oauthbearer, advertised: "localhost:9104"}}
+    - {{name: clients, port: 9092, type: internal}}
 {zookeeper}
 authorization: {{superUsers: [ANONYMOUS]}}
 tls: {{certificates: "{folder}"}}
@@ -311,7 +312,7 @@ TEST(PrincipalsClassFiles, KeepTheOtherUsersWhenANodeReplaysADeletion) {
     const std::filesystem::path sources = EXTENSIONS_DIR;
     for (const auto* const version : {"3.9.2", "4.4.0"}) {
         const auto replayed = run_command(
-            {"java", "-javaagent:" + (sources / "classes/keep-scram-users.jar").string(), "-cp",
+            {"java", "-javaagent:" + (sources / "classes/kafka-corrections.jar").string(), "-cp",
              kafka_home(version) / "libs/*", PRINCIPALS_TEST_DIR "/ReplayDeletedUser.java", "a",
              "b", "c"});
         EXPECT_EQ(replayed.out, "[b, c]\n[a, c]\n[a, b]\n") << version << ": " << replayed.err;
