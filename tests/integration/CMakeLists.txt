@@ -243,6 +243,12 @@ add_test(NAME systemd_test COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/systemd_test)
 set_tests_properties(systemd_test PROPERTIES LABELS "integration;slow" PROCESSORS 2 TIMEOUT 900
   SKIP_RETURN_CODE 77)
 
+foreach(kafka 3.9.2 4.4.0)
+  add_test(NAME install_test.${kafka} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/install_test ${kafka})
+  set_tests_properties(install_test.${kafka} PROPERTIES LABELS "integration;slow" PROCESSORS 2
+    TIMEOUT 1500 SKIP_RETURN_CODE 77)
+endforeach()
+
 # Each machine is a network namespace.
 foreach(machines 3 6)
   add_test(NAME machines_test.${machines}
@@ -261,6 +267,10 @@ foreach(test join_test lost_coordinator_test maintenance_test tiered_test)
   set_tests_properties(${test} PROPERTIES LABELS "integration;slow" PROCESSORS 2 TIMEOUT 1200
     SKIP_RETURN_CODE 77 ENVIRONMENT "BALLAST_BIN=${BALLAST_BIN}")
 endforeach()
+
+add_test(NAME tiered_test.strict COMMAND ${own_network} ${CMAKE_CURRENT_SOURCE_DIR}/tiered_test --strict)
+set_tests_properties(tiered_test.strict PROPERTIES LABELS "integration;slow" PROCESSORS 2 TIMEOUT 1200
+  ENVIRONMENT "BALLAST_BIN=${BALLAST_BIN}")
 
 file(GLOB subjects CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} */CMakeLists.txt)
 list(TRANSFORM subjects REPLACE "/CMakeLists.txt" "")

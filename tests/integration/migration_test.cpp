@@ -20,7 +20,8 @@ using Words = std::vector<std::string>;
 constexpr const char* kDocument = R"(apiVersion: ballast/v1
 kafka:
   config: {offsets.topic.num.partitions: 3}
-  listeners: [{name: login, port: 9095, type: internal, tls: true, authentication: scram-sha-512}]
+  listeners: [{name: login, port: 9095, type: internal, tls: true, authentication: scram-sha-512},
+    {name: clients, port: 9092, type: internal}]
 authorization: {allowEveryoneIfNoAclFound: true}
 )";
 constexpr const char* kOverTls =

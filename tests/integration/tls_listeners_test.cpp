@@ -25,6 +25,7 @@ kafka:
   replicas: 2
   jvm: {heap: 256Mi}
   listeners:
+    - {name: clients, port: 9092, type: internal}
     - {name: secure, port: 9100, type: internal, tls: true}
     - {name: certs, port: 9101, type: internal, tls: true, authentication: mtls}
     - {name: words, port: 9102, type: internal, tls: true, authentication: scram-sha-512}
@@ -168,8 +169,8 @@ TEST_F(TlsListeners, CloseAndOpenTheFirstOneWhileClientsWrite) {
     const auto document = cluster().folder() / "wanted.yaml";
     const auto apply = [&](const std::string& more, std::vector<std::string> options) {
         std::string text = kDocument;
-        const std::string first = "listeners:\n";
-        text.insert(text.find(first) + first.size(), more);
+        const std::string open = "    - {name: clients, port: 9092, type: internal}\n";
+        text.replace(text.find(open), open.size(), more);
         EXPECT_TRUE(write_file_durably(document, text));
         options.insert(options.begin(), {document, "--wait"});
         return cluster().ballast("apply", options, Seconds{300});

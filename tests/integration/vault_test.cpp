@@ -29,6 +29,7 @@ kafka:
     - {{name: secure, port: 9100, type: internal, tls: true}}
     - {{name: verified, port: 9101, type: internal, tls: true, authentication: mtls}}
     - {{name: tickets, port: 9104, type: name, authentication: kerberos, advertised: "localhost:9104"}}
+    - {{name: clients, port: 9092, type: internal}}
 zookeeper: {{replicas: 1, jvm: {{heap: 128Mi}}}}
 secrets:
   vault: {{address: "{address}", ca: {ca}, login: approle, credentials: {folder}}}

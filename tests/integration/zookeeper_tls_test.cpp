@@ -32,7 +32,8 @@ name: zktls
 kafka:
   replicas: 3
   jvm: {heap: 256Mi}
-  listeners: [{name: certs, port: 9101, type: internal, tls: true, authentication: mtls}]
+  listeners: [{name: certs, port: 9101, type: internal, tls: true, authentication: mtls},
+    {name: clients, port: 9092, type: internal}]
 zookeeper: {replicas: 3, version: 3.8.6, jvm: {heap: 128Mi}}
 tls: {zookeeper: true}
 )";

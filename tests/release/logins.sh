@@ -30,6 +30,7 @@ kafka:
   replicas: 1
   listeners:
     - {name: corporate, port: 9104, type: name, tls: true, authentication: kerberos, advertised: "broker-{id}.test:9104"}
+    - {name: clients, port: 9092, type: internal}
 kerberos: {realm: TEST, keytab: /root/keytab}
 YAML
 ballast up --file cluster.yaml

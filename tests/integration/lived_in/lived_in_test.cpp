@@ -18,7 +18,8 @@ kafka:
   replicas: 4
   racks: [a, b, c]
   jvm: {heap: 384Mi}
-  listeners: [{name: login, port: 9095, type: internal, tls: true, authentication: scram-sha-512}]
+  listeners: [{name: login, port: 9095, type: internal, tls: true, authentication: scram-sha-512},
+    {name: clients, port: 9092, type: internal}]
   config:
     offsets.topic.num.partitions: 8
     share.coordinator.state.topic.num.partitions: 4

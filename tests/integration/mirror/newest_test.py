@@ -23,7 +23,8 @@ TARGET = """kafka:
   jvm: {heap: 256Mi}
   storage: {dirs: [DISK/kafka]}
   config: {offsets.topic.num.partitions: 1, share.coordinator.state.topic.num.partitions: 1}
-  listeners: [{name: login, port: 9095, type: internal, tls: true, authentication: scram-sha-512}]
+  listeners: [{name: login, port: 9095, type: internal, tls: true, authentication: scram-sha-512},
+    {name: clients, port: 9092, type: internal}]
 authorization: {superUsers: [admin], allowEveryoneIfNoAclFound: true}
 """
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 """Mirrors from Kafka 3.9 with ZooKeeper, TLS and a SCRAM login that may only read, into Kafka 4.4
-with ACLs. The first is cut over. The second loses records, and then its source."""
+with `security: strict`. The first is cut over. The second loses records, and then its source."""
 
 import json
 import os
@@ -22,14 +22,13 @@ keytool -genkeypair -alias own -keyalg RSA -dname CN=localhost -ext san=dns:loca
 keytool -exportcert -alias own -keystore own.jks -storepass s3cret -file own.crt
 keytool -importcert -noprompt -file own.crt -keystore trust.jks -storetype JKS -storepass s3cret
 """
-TARGET = """controllers: {replicas: 0}
+TARGET = """security: strict
+controllers: {replicas: 0}
 kafka:
   version: 4.4.0
   replicas: 3
   jvm: {heap: 256Mi}
   config: {offsets.topic.num.partitions: 3}
-  listeners: [{name: login, port: 9095, type: internal, tls: true, authentication: scram-sha-512}]
-authorization: {superUsers: [admin]}
 """
 PLAIN_TOPICS = [f"app.orders-{number}" for number in range(8)]
 TOPICS = [*PLAIN_TOPICS, "app.transactions", "app.compacted", "app.trimmed", "app.stamped"]
@@ -81,12 +80,14 @@ class Secured(Mirroring):
         )
         self.source = self.applications("source", {"bootstrap.servers": "localhost:19200"})
         self.start_target(TARGET)
-        for user in ("admin", "mirror"):
-            self.ballast("user", "create", user)
-        writer = self.ballast("client-config", "mirror", "--with-password")
+        self.ballast("user", "create", "mirror")
+        self.ballast("client-config", "mirror", "--to", "mirror-kafka")
+        wait_for("the administrator exists", lambda: "admin" in self.ballast("user", "list"))
+        self.ballast("client-config", "admin", "--to", "admin-kafka")
+        writer = (folder / "mirror-kafka/client.properties").read_text()
         (folder / "writer").write_text(writer + "linger.ms=20\n")
         self.target_file = ("--target-config", folder / "writer")
-        self.target = self.applications("target", self.ballast("client-config", "admin", "--with-password"))
+        self.target = self.applications("target", (folder / "admin-kafka/client.properties").read_text())
 
     def fill_source(self):
         source = self.source
@@ -161,7 +162,7 @@ class Secured(Mirroring):
             return answer.read().decode()
 
     def check_secrets(self):
-        password = (self.folder / "writer").read_text().split("password")[1].split('"')[1].rstrip("\\")
+        password = (self.folder / "mirror-kafka/password").read_text()
         texts = [
             pathlib.Path(f"/proc/{self.maker_pid()}/{name}").read_bytes() for name in ("cmdline", "environ")
         ]

@@ -14,7 +14,8 @@ constexpr const char* kWithAuthorizer = R"(apiVersion: ballast/v1
 name: schema
 kafka:
   config: {offsets.topic.replication.factor: 2}
-  listeners: [{name: login, port: 9095, type: internal, tls: true, authentication: scram-sha-512}]
+  listeners: [{name: login, port: 9095, type: internal, tls: true, authentication: scram-sha-512},
+    {name: clients, port: 9092, type: internal}]
 authorization: {allowEveryoneIfNoAclFound: true}
 )";
 
