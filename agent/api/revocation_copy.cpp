@@ -119,9 +119,11 @@ void RevocationCopy::expect(const document::Document& document) {
     has_checked_listener_ = has_own_builder_ = false;
     for (const auto& listener : document.kafka.listeners) {
         for (const auto& way : document::by_authentication(listener)) {
-            if (is_broker_ && (way.authentication == "mtls" || document::uses_password(way))) {
-                (document::gets_client_builder(document, listener) ? has_checked_listener_
-                                                                   : has_own_builder_) = true;
+            if (is_broker_ && document::gets_client_builder(document, listener)) {
+                has_checked_listener_ = true;
+            } else if (is_broker_ &&
+                       (way.authentication == "mtls" || document::uses_password(way))) {
+                has_own_builder_ = true;
             }
         }
     }

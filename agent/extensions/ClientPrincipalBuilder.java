@@ -33,7 +33,7 @@ public final class ClientPrincipalBuilder extends GatedPrincipalBuilder {
         }
         final Map<String, Revocation> revocations = RevocationList.current;
         if (revocations != passed) {
-            if (isPasswordRevoked(context, revocations) || isCertificateRevoked(context, revocations)) {
+            if (isLoginRevoked(context, revocations) || isCertificateRevoked(context, revocations)) {
                 // It has no stack trace. agent/logs/refusal_limit.cpp looks for these words.
                 throw new AuthenticationException("Ballast has revoked these credentials of " + principal);
             }
@@ -42,13 +42,10 @@ public final class ClientPrincipalBuilder extends GatedPrincipalBuilder {
         return principal;
     }
 
-    private boolean isPasswordRevoked(AuthenticationContext context, Map<String, Revocation> revocations) {
+    /** A Kerberos or OAuth connection would also outlive its account, so it must log in again too. */
+    private boolean isLoginRevoked(AuthenticationContext context, Map<String, Revocation> revocations) {
         final Revocation entry = revocations.get(principal.getName());
-        if (entry == null || !(context instanceof SaslAuthenticationContext)) {
-            return false;
-        }
-        final String mechanism = ((SaslAuthenticationContext) context).server().getMechanismName();
-        return (mechanism.equals("PLAIN") || mechanism.startsWith("SCRAM-"))
+        return entry != null && context instanceof SaslAuthenticationContext
                 && openedAt - entry.closesBefore < 0;
     }
 
@@ -66,6 +63,7 @@ public final class ClientPrincipalBuilder extends GatedPrincipalBuilder {
         // Mapping rules can give the certificate of a user another principal than the user's name.
         final String subject = certificate.getSubjectX500Principal().getName();
         return revokes(revocations.get(principal.getName()), certificate)
+                || revokes(revocations.get(subject), certificate)
                 || (subject.startsWith("CN=") && revokes(revocations.get(subject.substring(3)), certificate));
     }
 

@@ -9,7 +9,7 @@ final class Revocation {
 
     final long number;
     volatile long certificatesUntilSeconds;
-    /** Password connections that began before this System.nanoTime() are closed. */
+    /** SASL connections that began before this System.nanoTime() are closed. */
     volatile long closesBefore = System.nanoTime();
 
     private final long watchedUntil;

@@ -203,7 +203,7 @@ Result<std::string> UserAccounts::rotate(const std::string& name, const UserStep
     if (!revoke) {
         text += fmt::format(
             "its open connections keep working{}; to end that, run `ballast user rotate {} "
-            "--revoke`\n",
+            "--revoke`, which also replaces these new credentials\n",
             old_certificate && !was_revoked
                 ? ", and its earlier certificates stay valid until " + to_rfc3339(*old_certificate)
                 : "",

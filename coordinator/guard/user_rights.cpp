@@ -1,8 +1,10 @@
 #include "coordinator/guard/user_rights.hpp"
 
 #include <set>
+#include <string>
 #include <utility>
 
+#include "common/document/listeners.hpp"
 #include "coordinator/guard/acl_checks.hpp"
 #include "coordinator/guard/acl_rights.hpp"
 
@@ -15,10 +17,15 @@ UserRights rights_to_remove(const std::string& user, const coordinator::Inventor
     auto& change = rights.acls;
     change.context.document = document;
     change.source = AclSource::command;
+    // Mapping rules can leave the whole subject as the principal of the user's certificate.
+    std::set<std::string> principals{"User:" + user};
+    if (any_listener_accepts(document.kafka, "mtls")) {
+        principals.insert("User:CN=" + user);
+    }
     AclIndex remaining;
     for (const auto& acl : present.acls.value_or(std::set<kafka::Acl>())) {
         change.present.push_back(acl);
-        const bool is_own = acl.principal == "User:" + user && !is_for_everyone(acl);
+        const bool is_own = principals.contains(acl.principal) && !is_for_everyone(acl);
         rights.has_deny_acls = rights.has_deny_acls || (is_own && is_deny(acl));
         if (is_own && !is_deny(acl) && !(kept.acls && kept.acls->contains(acl))) {
             change.removed.push_back(acl);
@@ -34,7 +41,9 @@ UserRights rights_to_remove(const std::string& user, const coordinator::Inventor
         }
     }
     for (const auto& [entity, limits] : present.quotas) {
-        if (!entity.contains("user") || entity.at("user") != user || kept.quotas.contains(entity)) {
+        if (!entity.contains("user") ||
+            !principals.contains("User:" + entity.at("user").value_or("")) ||
+            kept.quotas.contains(entity)) {
             continue;
         }
         auto& quota = rights.quotas.emplace_back(QuotaChange{.entity = entity, .changes = {}});

@@ -10,6 +10,7 @@
 #include "coordinator/admin/declared/overrides.hpp"
 #include "coordinator/admin/declared/revocations.hpp"
 #include "coordinator/admin/topics/import_plan.hpp"
+#include "coordinator/admin/users/revoked_users.hpp"
 #include "coordinator/guard/acl_checks.hpp"
 #include "coordinator/guard/acl_words.hpp"
 #include "coordinator/guard/user_rights.hpp"
@@ -65,6 +66,16 @@ class AccessPlanner {
     std::set<kafka::Acl> was_applied_;
     std::set<std::string> leaving_;  // This pass deletes these users.
 
+    // Nothing in Kafka shows that another CA has given the user a certificate.
+    bool awaits_revocation(const DeclaredUser& user) {
+        if (user.authentication != document::kExternalUser ||
+            record_.deleted.contains("user " + user.name)) {
+            return false;
+        }
+        const auto document = kafka_.acl_context().document;
+        return document && may_have_foreign_certificate(*document, user.name);
+    }
+
     // Returns false if the user is marked for deletion but stays.
     bool plan_user(const DeclaredUser& user) {
         const auto found = kafka_.read_user(user, present_.logins);
@@ -86,7 +97,7 @@ class AccessPlanner {
         EntryMarks marks(record_, now_.is_new_file, path, marks_of(user), user.confirm);
         const auto steps_before = steps_.all().size();
         const bool goes = steps_.plan_deletion(
-            marks, found->exists || has_acls, marks_of(user),
+            marks, found->exists || has_acls || awaits_revocation(user), marks_of(user),
             guard::UserChange{user.name, guard::UserChange::Kind::remove}, user, *found);
         if (steps_.all().size() > steps_before) {
             leaving_.insert(user.name);

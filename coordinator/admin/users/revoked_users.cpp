@@ -43,6 +43,17 @@ bool accepts_foreign_certificates(const document::Document& document) {
     return !document.security.certificates.empty() && any_listener_accepts(document.kafka, "mtls");
 }
 
+bool may_have_foreign_certificate(const document::Document& document, const std::string& user) {
+    return accepts_foreign_certificates(document) && !user.starts_with("User:") && user != "*" &&
+           !is_reserved_user(user);
+}
+
+bool is_listed_super_user(const document::Document& document, const std::string& user) {
+    const auto listed = coordinator::super_users_of(document);
+    return listed.contains("User:" + user) ||
+           (any_listener_accepts(document.kafka, "mtls") && listed.contains("User:CN=" + user));
+}
+
 std::chrono::sys_seconds certificates_revoked_until(const Revocations& list,
                                                     std::string_view user) {
     const auto entry = list.find(user);
@@ -57,8 +68,7 @@ Result<void> revoke_in(Revocations& list, const document::Document& document,
     const auto second = floor<seconds>(now);
     // The entry of a super user also makes `user create` ask.
     const auto expiry = [&](seconds needed) {
-        return coordinator::super_users_of(document).contains("User:" + user) ? kRevokedForGood
-                                                                              : second + needed;
+        return is_listed_super_user(document, user) ? kRevokedForGood : second + needed;
     };
     if (accepts_foreign_certificates(document)) {
         return add_revocation(list, user, now, second, kRevokedForGood);

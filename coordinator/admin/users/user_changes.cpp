@@ -11,6 +11,7 @@
 #include "common/base/json.hpp"
 #include "common/base/plural.hpp"
 #include "common/base/text.hpp"
+#include "common/document/listeners.hpp"
 #include "coordinator/admin/declared/declared_users.hpp"
 #include "coordinator/admin/declared/folder_store.hpp"
 #include "coordinator/admin/declared/overrides.hpp"
@@ -19,7 +20,6 @@
 #include "coordinator/admin/users/user_directory.hpp"
 #include "coordinator/admin/users/user_removal.hpp"
 #include "coordinator/guard/acl_words.hpp"
-#include "coordinator/plan/super_users.hpp"
 #include "coordinator/state/revocation_file.hpp"
 
 namespace ballast {
@@ -32,6 +32,7 @@ struct UserCommand {
     RequiredCredentials required = {};
     std::function<Result<std::string>(UserAccounts&)> make;
     bool keeps_password = false;
+    bool has_files = true;
 };
 
 Overrides user_overrides(const AdminCluster& cluster, UserChangeKind kind) {
@@ -64,7 +65,7 @@ Result<AdminAnswer> change_user(const AdminCluster& cluster, const AdminRequest&
     }));
     answer.body["user"] = change.user;
     add_effects(answer.body, overrides.warnings());
-    if (change.kind != UserChangeKind::remove) {
+    if (command.has_files) {
         TRY(const auto files, read_credential_files(users_folder(cluster.folder) / change.user));
         answer.body["files"] = credential_files_json(files);
     }
@@ -87,9 +88,26 @@ Result<RequiredCredentials> issuable_credentials(const AdminCluster& cluster,
 
 bool is_deleted_super_user(const ClusterFolder& folder, const document::Document& document,
                            const std::string& name) {
-    return coordinator::super_users_of(document).contains("User:" + name) &&
-           read_revocations(folder).contains(name) &&
+    return is_listed_super_user(document, name) && read_revocations(folder).contains(name) &&
            std::ranges::count(stored_users(folder), name) == 0;
+}
+
+Result<bool> has_issued_credentials(const AdminCluster& cluster, const document::Document& document,
+                                    const std::string& name) {
+    if (std::ranges::count(stored_users(cluster.folder), name) > 0) {
+        return true;
+    }
+    if (required_credentials(document).mechanisms.empty()) {
+        return false;
+    }
+    TRY(const auto in_kafka, ClusterIssuer(cluster).mechanisms(name));
+    return !in_kafka.empty();
+}
+
+// Only its issuer can end such a login.
+bool accepts_tickets_or_tokens(const document::Document& document) {
+    return any_listener_accepts(document.kafka, "kerberos") ||
+           any_listener_accepts(document.kafka, "oauthbearer");
 }
 
 }  // namespace
@@ -127,7 +145,18 @@ Result<AdminAnswer> serve_user_rotate(const AdminCluster& cluster, const AdminRe
         }};
     TRY(command.required, issuable_credentials(cluster, document));
     TRY(command.keeps_password, body.boolean_or("certificate_only", false));
-    if (command.keeps_password) {
+    if (revokes && may_have_foreign_certificate(document, name)) {
+        TRY(command.has_files, has_issued_credentials(cluster, document, name));
+        command.has_files =
+            command.has_files && !command.required.mechanisms.empty() && !command.keeps_password;
+    }
+    if (!command.has_files) {  // The other CA issues what replaces them.
+        command.keeps_password = true;
+        command.make = [&](UserAccounts& /*accounts*/) -> Result<std::string> {
+            TRY_VOID(revoke_user(cluster, document, name));
+            return "the earlier certificates of " + name + " are revoked";
+        };
+    } else if (command.keeps_password) {
         if (!command.required.certificate) {
             return fail(ErrorKind::refused,
                         "no listener uses client certificates that Ballast issues");
@@ -162,19 +191,30 @@ Result<AdminAnswer> serve_user_delete(const AdminCluster& cluster, const AdminRe
         TRY_VOID(removal.read_rights());
     }
     const auto& rights = removal.rights();
+    bool logs_in_elsewhere = false;
+    if (accepts_tickets_or_tokens(document)) {
+        TRY(const bool is_issued, has_issued_credentials(cluster, document, name));
+        logs_in_elsewhere = !is_issued;
+    }
     overrides.note_change(rights.acls);
     for (const auto& quota : rights.quotas) {
         overrides.note_change(quota);
     }
     const UserCommand command{
         .change = {.user = name, .kind = UserChangeKind::remove},
-        .make = [&](UserAccounts& accounts) { return accounts.remove(name, removal.steps()); }};
+        .make = [&](UserAccounts& accounts) { return accounts.remove(name, removal.steps()); },
+        .has_files = false};
     TRY(auto answer, change_user(cluster, request, std::move(overrides), command));
     auto left = removal.await_enforcement();
     if (const auto known = ClusterIssuer(cluster).mechanisms(name); known && !known->empty()) {
         left.emplace_back(
             "a broker that is behind with the metadata still accepts the password; see `ballast "
             "health`");
+    }
+    if (logs_in_elsewhere) {
+        left.emplace_back(
+            "a Kerberos or OAuth login of this name works again after its connections are closed, "
+            "unless the account is disabled where it was issued");
     }
     const auto removed =
         rights.empty() ? ""

@@ -13,7 +13,6 @@
 #include "coordinator/admin/users/revoked_users.hpp"
 #include "coordinator/guard/acl_words.hpp"
 #include "coordinator/guard/guard.hpp"
-#include "coordinator/plan/super_users.hpp"
 
 namespace ballast {
 
@@ -58,7 +57,7 @@ RemovalSteps UserRemoval::steps() {
     if (is_reserved_user(user_)) {
         return {};
     }
-    return {.exists_elsewhere = !rights_.empty() || accepts_foreign_certificates(document_),
+    return {.exists_elsewhere = !rights_.empty() || may_have_foreign_certificate(document_, user_),
             .revoke =
                 [this] {
                     return note_refusal(revoke_user(cluster_, document_, user_),
@@ -109,7 +108,13 @@ std::vector<std::string> removal_warnings(const std::string& user, const guard::
         warnings.push_back(
             fmt::format("the deny ACLs of {0} stay; `ballast acl list` shows them", user));
     }
-    if (coordinator::super_users_of(document).contains("User:" + user)) {
+    if (accepts_foreign_certificates(document)) {
+        warnings.push_back(fmt::format(
+            "only the certificates whose principal or subject is exactly {} are revoked; brokers "
+            "accept any that your CA issues from now on, so end their renewal there",
+            user));
+    }
+    if (is_listed_super_user(document, user)) {
         warnings.push_back(fmt::format(
             "{} is still listed as a super user; remove it from the cluster configuration", user));
     }

@@ -113,6 +113,10 @@ TEST_F(NodeRevocations, CountOnlyTheProofOfTheRunningJvm) {
     document.kafka.listeners.back().authentication = "kerberos";
     copy->expect(document);
     EXPECT_EQ(obstacle(""), "") << "no listener takes what Ballast can revoke";
+
+    document.kafka.config.clear();
+    copy->expect(document);
+    EXPECT_EQ(obstacle(""), "NEEDS_RESTART") << "it must close Kerberos connections too";
 }
 
 }  // namespace

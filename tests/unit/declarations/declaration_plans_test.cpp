@@ -275,6 +275,17 @@ TEST_F(DeclaredObjects, ADeletedUserLosesItsUndeclaredAclsTooAndOpensNothing) {
     EXPECT_THAT(report_.drift, IsEmpty());
 }
 
+TEST_F(DeclaredObjects, AUserOfAnotherCaIsDeletedOnceAlthoughItHasNoAcl) {
+    const std::string deleted = "users: [{name: u, authentication: external, delete: true}]";
+    kafka_.configuration.kafka.listeners.push_back({"certs", 9093, "internal", "", true, "mtls"});
+    kafka_.configuration.security.certificates = "/etc/kafka/certificates";
+    EXPECT_THAT(declare(deleted), ElementsAre("deleted user u"));
+    EXPECT_THAT(pass(), IsEmpty());
+    EXPECT_THAT(declare(deleted), IsEmpty());
+    EXPECT_THAT(report_.refused, IsEmpty());
+    EXPECT_THAT(report_.drift, IsEmpty());
+}
+
 TEST_F(DeclaredObjects, AnUnchangedFileWritesNothing) {
     declare(reader_of("x"));
     declare(reader_of("x"));

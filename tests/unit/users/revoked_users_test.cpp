@@ -10,6 +10,7 @@
 
 #include "common/base/version.hpp"
 #include "common/tls/authority.hpp"
+#include "coordinator/admin/users/user_removal.hpp"
 #include "coordinator/guard/acl_words.hpp"
 #include "coordinator/guard/user_rights.hpp"
 #include "coordinator/host/restore/restored_credentials.hpp"
@@ -178,6 +179,28 @@ TEST_F(RevokedUsers, ADeletionRemovesOnlyItsOwnRightsAndOpensNothing) {
 
     EXPECT_TRUE(guard::rights_to_remove("*", present, document_).empty());
     EXPECT_TRUE(guard::rights_to_remove("ann", present, document_, present).empty());
+}
+
+// Kafka's default mapping rule gives the certificate of ann this principal.
+TEST_F(RevokedUsers, ADeletionCoversThePrincipalThatIsTheSubjectOfTheCertificate) {
+    coordinator::Inventory present;
+    present.acls = std::set{read_right("CN=ann", "a"), read_right("CN=ann,O=other", "a")};
+    present.quotas[{{"user", "CN=ann"}}]["producer_byte_rate"] = 1;
+    const auto rights = guard::rights_to_remove("ann", present, document_);
+    EXPECT_THAT(rights.acls.removed, ElementsAre(read_right("CN=ann", "a")));
+    EXPECT_EQ(rights.quotas.size(), 1U);
+    document_.authorization.super_users = {"CN=ann"};
+    EXPECT_THAT(removal_warnings("ann", {}, document_), ElementsAre(HasSubstr("super user")));
+
+    document_.kafka.listeners.clear();
+    EXPECT_TRUE(guard::rights_to_remove("ann", present, document_).empty());
+}
+
+TEST_F(RevokedUsers, ADeletionClaimsNothingThatAnotherIssuerDecides) {
+    document_.security.certificates = "/etc/kafka/certificates";
+    EXPECT_TRUE(UserRemoval(cluster_, document_, "ann").steps().exists_elsewhere);
+    EXPECT_FALSE(UserRemoval(cluster_, document_, "User:ann").steps().exists_elsewhere);
+    EXPECT_THAT(removal_warnings("ann", {}, document_), ElementsAre(HasSubstr("renewal")));
 }
 
 }  // namespace

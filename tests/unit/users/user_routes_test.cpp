@@ -7,6 +7,7 @@
 #include "coordinator/admin/admin_route.hpp"
 #include "coordinator/admin/users/revoked_users.hpp"
 #include "coordinator/admin/users/user_directory.hpp"
+#include "coordinator/state/revocation_file.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 
 namespace ballast {
@@ -143,6 +144,25 @@ TEST_F(UserRoutes, ANewUserInheritsTheRightsOfASuperUserOnlyWithAConsent) {
     EXPECT_TRUE(stored_users(cluster_.folder).empty());
     body["accept_less_security"] = true;
     EXPECT_TRUE(call("createUser", body));
+}
+
+TEST_F(UserRoutes, ARotationRevokesTheCertificatesOfAnotherCa) {
+    auto document = cluster_.document().value();
+    document.security.certificates = "/etc/kafka/certificates";
+    cluster_.document = [document] { return Result<document::Document>(document); };
+    cluster_.nodes.clear();
+    auto body = member("name", "CN=ann,O=example");
+    EXPECT_FALSE(call("rotateUser", body));
+    body["revoke"] = true;
+    const auto answer = call("rotateUser", body);
+    ASSERT_TRUE(answer) << answer.error().message;
+    EXPECT_FALSE(answer->body.isMember("files"));
+    for (const auto* const name : {"User:ann", "*", "ballast-broker"}) {
+        body["name"] = name;
+        EXPECT_FALSE(call("rotateUser", body)) << name;
+    }
+    EXPECT_THAT(revoked_certificate_names(read_revocations(cluster_.folder)),
+                ElementsAre("CN=ann,O=example"));
 }
 
 TEST_F(UserRoutes, ImportCanBeRehearsedAndRepeated) {
