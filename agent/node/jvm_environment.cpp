@@ -41,9 +41,14 @@ constexpr std::array<std::string_view, 10> kOfEveryJvm{"PATH",
                                                        "LD_LIBRARY_PATH",
                                                        "JAVA_TOOL_OPTIONS"};
 
+// Java would apply their options past Ballast's checks, and print them to the log.
+bool has_unchecked_options(const std::string& name) {
+    return name == "_JAVA_OPTIONS" || name == "JDK_JAVA_OPTIONS";
+}
+
 bool is_passed_on(const std::string& name, const NodeIdentity& identity) {
     if (identity.deployment == Deployment::kubernetes) {
-        return !name.starts_with("BALLAST_");
+        return !name.starts_with("BALLAST_") && !has_unchecked_options(name);
     }
     return std::ranges::count(kOfEveryJvm, name) > 0 ||
            (runs_kafka(identity.role) && std::ranges::count(workload_variables(), name) > 0);
@@ -70,7 +75,8 @@ Result<Variables> read_environment_file(const std::filesystem::path& file) {
                 ErrorKind::invalid,
                 file.string() + " must have lines like NAME=value, without quotes or `export`");
         }
-        if (std::ranges::count(jvm_variables(Role::kafka), name) > 0) {
+        if (std::ranges::count(jvm_variables(Role::kafka), name) > 0 ||
+            has_unchecked_options(name)) {
             return fail(ErrorKind::invalid, fmt::format("{} must not set {}; use kafka.jvm.options",
                                                         file.string(), name));
         }

@@ -37,7 +37,10 @@ TEST_F(EnvironmentOfAStart, HasACloudRoleAndAProxyButNoOtherSecretOfTheShell) {
 TEST_F(EnvironmentOfAStart, IsThatOfTheContainerInKubernetes) {
     accept();
     inputs_.identity.deployment = Deployment::kubernetes;
-    inputs_.environment = {{"BALLAST_INIT_FD", "3"}, {"PLUGIN_TOKEN", "hunter2"}};
+    inputs_.environment = {{"BALLAST_INIT_FD", "3"},
+                           {"_JAVA_OPTIONS", "-Xmx1m"},
+                           {"JDK_JAVA_OPTIONS", "-Dpassword=x"},
+                           {"PLUGIN_TOKEN", "hunter2"}};
     EXPECT_THAT(environment(), ElementsAre("PLUGIN_TOKEN=hunter2"));
     expect_stored_nowhere("hunter2");
 }
@@ -46,8 +49,9 @@ TEST_F(EnvironmentOfAStart, TakesTheEnvironmentFileAndNeverQuotesIt) {
     const auto file = disk_.path() / "kafka.env";
     accept("kafka: {config: {ballast.environment.file: " + file.string() + "}}\n");
     EXPECT_EQ(refusal(), "BAD_ENVIRONMENT_FILE");
-    for (const auto* const wrong : {"export A=hunter2", "A=\"hunter2\"", "hunter2/+",
-                                    "A=hunter2\\u0000", "KAFKA_OPTS=hunter2"}) {
+    for (const auto* const wrong :
+         {"export A=hunter2", "A=\"hunter2\"", "hunter2/+", "A=hunter2\\u0000",
+          "KAFKA_OPTS=hunter2", "_JAVA_OPTIONS=hunter2"}) {
         test::put(file, wrong);
         const auto checked = check_start(inputs_);
         ASSERT_FALSE(checked) << wrong;
