@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "common/base/files.hpp"
 #include "coordinator/model/bootstrap_rule.hpp"
 
 namespace ballast {
@@ -41,6 +42,15 @@ bool is_birth_over(const ClusterFolder& folder, const std::vector<NodeIdentity>&
     return std::ranges::any_of(std::array{Role::zookeeper, Role::controller}, [&](Role role) {
         return !coordinator::may_bootstrap(role, witnesses).value_or(false);
     });
+}
+
+// Two writers with one temporary file would rename each other's, even if it is half written.
+Result<void> end_birth_of(const ClusterFolder& folder, NodeIdentity node) {
+    node.birth = false;
+    const auto file = folder.node(node.name).identity();
+    const auto own = file.parent_path() / ".node.json.born";
+    TRY_VOID(write_file_durably(own, to_json(node), kPrivateFile));
+    return rename_durably(own, file);
 }
 
 }  // namespace ballast

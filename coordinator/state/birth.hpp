@@ -4,6 +4,7 @@
 
 #include <vector>
 
+#include "common/base/result.hpp"
 #include "common/cluster/node_identity.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 
@@ -13,5 +14,9 @@ namespace ballast {
 // transaction; also where that cannot be seen. Before that there is nothing to lose, and the next
 // `up` finishes the birth.
 bool is_birth_over(const ClusterFolder& folder, const std::vector<NodeIdentity>& nodes);
+
+// Stores that the node must not bootstrap again. Its agent may be writing the same file. Errors:
+// io.
+Result<void> end_birth_of(const ClusterFolder& folder, NodeIdentity node);
 
 }  // namespace ballast

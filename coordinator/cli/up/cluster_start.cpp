@@ -334,10 +334,9 @@ Result<void> ClusterStart::record_birth(bool without_controllers) {
         TRY_VOID(write_record(place_.folder, record_));
     }
     TRY(const auto nodes, read_nodes(place_.folder));
-    for (auto node : nodes) {
+    for (const auto& node : nodes) {
         if (node.birth && !(without_controllers && node.role == Role::controller)) {
-            node.birth = false;
-            TRY_VOID(write_node(place_.folder, node));
+            TRY_VOID(end_birth_of(place_.folder, node));
         }
     }
     return {};

@@ -47,6 +47,19 @@ TEST(BirthOf, AnEnsembleIsOverWithItsFirstTransaction) {
     }
 }
 
+TEST(BirthOf, ANodeEndsWithoutTouchingWhatItsAgentIsWriting) {
+    const TemporaryFolder root;
+    const ClusterFolder folder{root.path()};
+    NodeIdentity node{.role = Role::kafka, .id = 0, .name = "kafka-0", .birth = true};
+    ASSERT_TRUE(write_node(folder, node));
+    const auto of_agent = folder.node(node.name).root / ".node.json.tmp";
+    ASSERT_TRUE(write_file_durably(of_agent, "half"));
+    ASSERT_TRUE(end_birth_of(folder, node));
+    node.birth = false;
+    EXPECT_EQ(read_file(folder.node(node.name).identity()).value_or(""), to_json(node));
+    EXPECT_EQ(read_file(of_agent).value_or(""), "half");
+}
+
 TEST(BirthOf, AnEnsembleThatCannotBeSeenIsOver) {
     const TemporaryFolder root;
     const ClusterFolder folder{root.path()};
