@@ -99,9 +99,8 @@ std::vector<CommandSpec> backup_schedule_rows() {
                       .value = flag(),
                       .help = "Write no more backups; existing ones stay"},
                      result_output()},
-         .examples = {{"ballast coordinator backups /mnt/backups --every 6h --passphrase-file "
-                       "passphrase.txt",
-                       "Write four backups a day"}},
+         .examples = {{"ballast coordinator backups /mnt/backups --passphrase-file passphrase.txt",
+                       "Write an encrypted backup every day"}},
          .exit_codes = {{0, "the schedule was shown or set"},
                         {3, "the coordinator is unreachable"},
                         {4,
