@@ -162,7 +162,8 @@ class Layout:
         metadata = chart_metadata(chart)
         if metadata["name"] == "ballast":
             set_value(chart, "  repository", registry)
-            kafka = re.findall(r'"ballast.default_kafka" }}([0-9.]+)', chart["templates/_existing.tpl"].decode())[0]
+            template = chart["templates/_existing.tpl"].decode()
+            kafka = re.findall(r'"ballast.default_kafka" }}([0-9.]+)', template)[0]
             if f"node:{metadata['appVersion']}-kafka-{kafka}" not in self.tags:
                 warn(
                     f"this release lacks Kafka {kafka}, the chart's default; set kafka.version"

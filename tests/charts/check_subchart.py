@@ -8,7 +8,10 @@ import chart
 
 PARENT_VALUES = """
 global: {imageRegistry: mirror.example.com, imagePullSecrets: [mirror], defaultStorageClass: fast, unknown: 1}
-ballast: {kafka: {version: 3.9.2}, image: {repository: registry.example.com/ballast}, zookeeper: {storage: {class: own}}}
+ballast:
+  kafka: {version: 3.9.2}
+  image: {repository: registry.example.com/ballast}
+  zookeeper: {storage: {class: own}}
 """
 
 with tempfile.TemporaryDirectory() as folder:

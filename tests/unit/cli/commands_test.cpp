@@ -194,7 +194,8 @@ TEST_F(Commands, ConfigImportMakesADocumentOfServerProperties) {
         "listener.name.agent.ssl.key.password=hunter2\n");
     EXPECT_EQ(ballast({"config", "import", properties}), 0) << fake_.err;
     EXPECT_EQ(fake_.out,
-              "apiVersion: ballast/v1\nkafka:\n  config:\n    log.retention.hours: 168\n"
+              "apiVersion: ballast/v1\nkafka:\n  version: 3.9.2\n"
+              "  config:\n    log.retention.hours: 168\n"
               "    num.partitions: 1\n    offsets.topic.replication.factor: 1\n");
     EXPECT_THAT(fake_.err, HasSubstr("broker.id=0: each node has its own"));
     EXPECT_THAT(fake_.err, HasSubstr("use kafka.storage.dirs"));

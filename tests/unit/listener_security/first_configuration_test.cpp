@@ -39,7 +39,11 @@ std::string revision_after_join(const std::string& body, std::string_view origin
 
 TEST(PrincipalMapping, IsWrittenByAJoiningNodeOnlyForANewChart) {
     const auto body = text(kMtls, "", kOwnCa);
-    const auto strict = revision(handed_in(body).value().document);
+    // This is how the coordinator reads the values of a new release.
+    const auto strict = revision(document::read("apiVersion: ballast/v1\n" + body, "", nullptr,
+                                                true, "3.9.2", document::Reach::network)
+                                     .value()
+                                     .document);
     const auto legacy = revision(parsed(body));
     ASSERT_NE(strict, legacy);
     EXPECT_EQ(revision_after_join(body, "", false), strict);
