@@ -73,6 +73,11 @@ Result<Revision> revision_in_force(const ClusterFolder& folder, int number) {
         .text = document::to_yaml(document)};
 }
 
+// The security mode of an older cluster is in the text, but does not count for the ID.
+bool is_same(const Revision& one, const Revision& other) {
+    return one.id == other.id && one.text == other.text;
+}
+
 Result<void> write_revision(const ClusterFolder& folder, const Revision& revision,
                             FileCalls& calls) {
     TRY_VOID(make_folders(folder_of(folder), kPrivateFolder));
@@ -94,7 +99,7 @@ Result<std::vector<Revision>> read_revisions(const ClusterFolder& folder) {
     }
     const int next = revisions.empty() ? 1 : revisions.back().number + 1;
     TRY(auto present, revision_in_force(folder, next));
-    if (revisions.empty() || revisions.back().id != present.id) {
+    if (revisions.empty() || !is_same(revisions.back(), present)) {
         revisions.push_back(std::move(present));
     }
     return revisions;
@@ -106,7 +111,7 @@ Result<void> keep_revision(const ClusterFolder& folder, const RevisionNote& note
     const int last = numbers.empty() ? 0 : numbers.back();
     TRY(auto present, revision_in_force(folder, last + 1));
     if (last != 0) {
-        if (const auto known = read_revision(folder, last); known && known->id == present.id) {
+        if (const auto known = read_revision(folder, last); known && is_same(*known, present)) {
             return {};
         }
     }

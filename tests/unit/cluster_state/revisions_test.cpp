@@ -46,6 +46,17 @@ TEST_F(Revisions, AreNumberedWithWhoAppliedThem) {
     EXPECT_THAT(all.at(0).text, HasSubstr("num.io.threads: 8"));
 }
 
+TEST_F(Revisions, CountANewSecurityModeAlthoughTheIdStays) {
+    document::Document document;
+    ASSERT_TRUE(change_document(folder_, document, {"2026-01-31T09:00:00Z", "a", "new"}));
+    document.mode = document::SecurityMode::open;
+    ASSERT_TRUE(change_document(folder_, document, {"2026-02-01T09:00:00Z", "b", "intended"}));
+    EXPECT_THAT(reasons(), ElementsAre("1 new", "2 intended"));
+    const auto all = read_revisions(folder_).value();
+    EXPECT_EQ(all.back().id, all.front().id);
+    EXPECT_THAT(all.back().text, HasSubstr("security: open"));
+}
+
 TEST_F(Revisions, OpenAlthoughJsonMakesThemLargerThanTheirConfiguration) {
     document::Document large;
     large.kafka.config["plugin.rules"] = "x" + std::string(std::size_t{240} << 10U, '\\');
