@@ -85,7 +85,7 @@ Result<BrokerAccess> broker_access(const ClusterChoice& choice, const ChosenNode
         (known ? known : read_cluster_document(folder)).value_or(document::Document{});
     const auto clients = clients_listener(document.kafka);
     const bool is_open = !clients.tls && clients.authentication.empty();
-    const BrokerAccess anonymous{
+    BrokerAccess anonymous{
         .bootstrap = bootstrap_of(nodes) + and_bootstrap_service(nodes, clients.port),
         .settings = {}};
     if (is_open && (on_open_port == OnOpenPort::anonymous || !document.authorization.is_on)) {

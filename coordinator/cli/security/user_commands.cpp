@@ -57,7 +57,7 @@ Result<int> issue_user_credentials(const char* path, const char* verb,
                                    const Reader& read, const ClusterChoice& choice,
                                    Terminal& terminal) {
     TRY(const auto folder, find_cluster(choice.name, choice.dir));
-    const std::string name = read.argument();
+    const std::string& name = read.argument();
     Json::Value body;
     body["name"] = name;
     for (const auto& [option, member] : members) {

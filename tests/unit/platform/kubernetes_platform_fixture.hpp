@@ -154,9 +154,9 @@ class KubernetesPlatformTest : public ::testing::Test {
                      [&](const document::Declarations& declared, ChartValues values) {
                          return store_chart_declarations(stored, declared, values);
                      },
-                 // NOLINTNEXTLINE(cppcoreguidelines-avoid-capturing-lambda-coroutines)
                  .node_documents =
-                     [&]() -> boost::asio::awaitable<std::vector<document::Document>> {
+                     // NOLINTNEXTLINE(cppcoreguidelines-avoid-capturing-lambda-coroutines)
+                 [&]() -> boost::asio::awaitable<std::vector<document::Document>> {
                      co_return on_volumes_;
                  }}),
             [&](const std::exception_ptr&) { io.stop(); });  // The watch of its pod goes on.
