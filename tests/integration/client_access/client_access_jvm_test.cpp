@@ -153,9 +153,8 @@ class ClientAccess : public testing::TestWithParam<const char*> {
         works("node", {"stop", "kafka-0", "--force"});
         EXPECT_EQ(cluster_.ballast("user", {"create", "shop"}).exit_code, 3);
         EXPECT_FALSE(std::filesystem::exists(cluster_.folder() / "users/shop"));
-        for (const char* verb : {"rotate", "delete"}) {
-            EXPECT_EQ(cluster_.ballast("user", {verb, "billing"}).exit_code, 3);
-        }
+        EXPECT_EQ(cluster_.ballast("user", {"rotate", "billing"}).exit_code, 3);
+        EXPECT_EQ(cluster_.ballast("user", {"delete", "billing", "--yes"}).exit_code, 3);
         EXPECT_THAT(
             works("client-config", {"billing", "--listener", "words", "--with-password"}).out,
             HasSubstr(before.substr(0, before.size() - 1)));
