@@ -61,9 +61,10 @@ public final class ClientPrincipalBuilder extends GatedPrincipalBuilder {
             return false;
         }
         // Mapping rules can give the certificate of a user another principal than the user's name.
-        final String subject = certificate.getSubjectX500Principal().getName();
+        // The subjects that Ballast issues to users begin with "OU=none,".
+        final String subject = certificate.getSubjectX500Principal().getName().replaceFirst("^OU=none,", "");
         return revokes(revocations.get(principal.getName()), certificate)
-                || revokes(revocations.get(subject), certificate)
+                || revokes(revocations.get(certificate.getSubjectX500Principal().getName()), certificate)
                 || (subject.startsWith("CN=") && revokes(revocations.get(subject.substring(3)), certificate));
     }
 

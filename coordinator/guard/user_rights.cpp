@@ -21,6 +21,7 @@ UserRights rights_to_remove(const std::string& user, const coordinator::Inventor
     std::set<std::string> principals{"User:" + user};
     if (any_listener_accepts(document.kafka, "mtls")) {
         principals.insert("User:CN=" + user);
+        principals.insert("User:OU=none,CN=" + user);  // This is the subject that Ballast issues.
     }
     AclIndex remaining;
     for (const auto& acl : present.acls.value_or(std::set<kafka::Acl>())) {
