@@ -1,22 +1,19 @@
 #include "agent/start/peer_revocations.hpp"
 
-#include <boost/asio/co_spawn.hpp>
-#include <boost/asio/steady_timer.hpp>
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
-#include <exception>
 #include <map>
-#include <memory>
 #include <optional>
 #include <utility>
 #include <vector>
 
+#include "common/base/collect.hpp"
 #include "common/base/files.hpp"
 #include "common/cluster/cluster_nodes.hpp"
 #include "common/cluster/revocations.hpp"
 #include "common/http/client.hpp"
-#include "common/net/await.hpp"
+#include "common/net/answers_within.hpp"
 #include "common/net/blocking.hpp"
 #include "common/net/pause.hpp"
 #include "common/tls/context.hpp"
@@ -72,32 +69,18 @@ boost::asio::awaitable<std::optional<Revocations>> ask_for_revocations(http::End
 
 // The result has no value if no node has a list.
 boost::asio::awaitable<std::optional<Revocations>> gather_revocations(RevocationPeers peers) {
-    struct Answers {
-        boost::asio::steady_timer complete;
-        std::size_t missing = 0;
-        std::optional<Revocations> merged = {};
-    };
-    const auto executor = co_await boost::asio::this_coro::executor;
-    const auto answers = std::make_shared<Answers>(
-        Answers{.complete = {executor, kPeerRevocationsLimit}, .missing = peers.agents.size()});
-    for (const auto& agent : peers.agents) {
-        boost::asio::co_spawn(
-            executor, ask_for_revocations(agent, peers.context),
-            [answers](const std::exception_ptr&, std::optional<Revocations> list) {
-                if (list && answers->merged) {
-                    merge_revocations(*answers->merged, *list);
-                } else if (list) {
-                    answers->merged = std::move(list);
-                }
-                if (--answers->missing == 0) {
-                    answers->complete.cancel();
-                }
-            });
+    auto questions = to_vector(peers.agents, [&](const http::Endpoint& agent) {
+        return ask_for_revocations(agent, peers.context);
+    });
+    const auto answers = co_await answers_within(
+        std::move(questions), std::chrono::steady_clock::now() + kPeerRevocationsLimit);
+    std::optional<Revocations> merged;
+    for (const auto& answer : answers) {
+        if (answer && *answer) {
+            merge_revocations(merged ? *merged : merged.emplace(), **answer);
+        }
     }
-    if (answers->missing > 0) {
-        (void)co_await answers->complete.async_wait(kAwait);
-    }
-    co_return answers->merged;
+    co_return merged;
 }
 
 }  // namespace

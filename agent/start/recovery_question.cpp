@@ -3,14 +3,16 @@
 #include <json/value.h>
 
 #include <algorithm>
-#include <boost/asio/co_spawn.hpp>
 #include <boost/asio/steady_timer.hpp>
-#include <memory>
+#include <chrono>
+#include <utility>
 
 #include "agent/node/metadata_volume.hpp"
+#include "common/base/collect.hpp"
 #include "common/base/json.hpp"
 #include "common/cluster/cluster_nodes.hpp"
 #include "common/http/client.hpp"
+#include "common/net/answers_within.hpp"
 #include "common/net/await.hpp"
 #include "common/net/blocking.hpp"
 #include "common/tls/node_files.hpp"
@@ -101,32 +103,19 @@ LogPosition latest_recovery_on_this_host(const NodeFolder& own) {
 }
 
 boost::asio::awaitable<KnownRecoveries> ask_latest_recovery(RecoveryWitnesses witnesses) {
-    struct Answers {
-        boost::asio::steady_timer complete;
-        std::size_t missing = 0;
-        KnownRecoveries latest = {};
-    };
-    const auto executor = co_await boost::asio::this_coro::executor;
-    const auto answers = std::make_shared<Answers>(
-        Answers{.complete = {executor, kRecoveryAnswer}, .missing = witnesses.endpoints.size()});
-    for (const auto& witness : witnesses.endpoints) {
-        boost::asio::co_spawn(
-            executor,
-            await_recovery_witness(witness, witnesses.context, answers->complete.expiry()),
-            [answers](const std::exception_ptr&, const Result<KnownRecoveries>& answer) {
-                if (auto& latest = answers->latest; answer) {
-                    latest = {std::max(latest.reported, answer->reported),
-                              std::max(latest.unconfirmed, answer->unconfirmed)};
-                }
-                if (--answers->missing == 0) {
-                    answers->complete.cancel();
-                }
-            });
+    const auto deadline = std::chrono::steady_clock::now() + kRecoveryAnswer;
+    auto questions = to_vector(witnesses.endpoints, [&](const auto& witness) {
+        return await_recovery_witness(witness, witnesses.context, deadline);
+    });
+    const auto answers = co_await answers_within(std::move(questions), deadline);
+    KnownRecoveries latest;
+    for (const auto& answer : answers) {
+        if (answer && *answer) {
+            latest = {std::max(latest.reported, (*answer)->reported),
+                      std::max(latest.unconfirmed, (*answer)->unconfirmed)};
+        }
     }
-    if (answers->missing > 0) {
-        (void)co_await answers->complete.async_wait(kAwait);
-    }
-    co_return answers->latest;
+    co_return latest;
 }
 
 }  // namespace

@@ -3,11 +3,11 @@
 #include <fmt/format.h>
 #include <json/value.h>
 #include <algorithm>
-#include <boost/asio/co_spawn.hpp>
-#include <boost/asio/steady_timer.hpp>
+#include <chrono>
 #include <map>
-#include <memory>
 #include <set>
+#include <utility>
+#include <vector>
 #include "agent/node/accepted_document.hpp"
 #include "agent/node/next_document.hpp"
 #include "agent/relay/broker_login.hpp"
@@ -16,7 +16,7 @@
 #include "common/cluster/cluster_nodes.hpp"
 #include "common/document/pools.hpp"
 #include "common/http/client.hpp"
-#include "common/net/await.hpp"
+#include "common/net/answers_within.hpp"
 #include "common/tls/node_files.hpp"
 
 namespace ballast::agent {
@@ -67,31 +67,20 @@ std::map<int, std::string> find_stop_peers(const NodeIdentity& own, const Cluste
 boost::asio::awaitable<std::vector<StopPeer>> ask_stop_peers(std::map<int, std::string> addresses,
                                                              NodeIdentity own,
                                                              tls::Context context) {
-    struct Answers {
-        boost::asio::steady_timer complete;
-        std::vector<StopPeer> peers = {};
-        std::size_t missing = 0;
-    };
-    const auto executor = co_await boost::asio::this_coro::executor;
-    const auto answers = std::make_shared<Answers>(Answers{.complete = {executor, kOwnCheckLimit}});
+    std::vector<StopPeer> peers;
+    std::vector<boost::asio::awaitable<StopPeer::State>> questions;
     for (const auto& [id, address] : addresses) {
-        answers->peers.push_back({.name = fmt::format("{}-{}", to_string(own.role), id),
-                                  .id = id,
-                                  .votes = is_stop_voter(own, id)});
-        ++answers->missing;
-        boost::asio::co_spawn(executor, ask_stop_peer({address, own.ports.control}, context),
-                              [answers, i = answers->peers.size() - 1](const std::exception_ptr&,
-                                                                       StopPeer::State state) {
-                                  answers->peers[i].state = state;
-                                  if (--answers->missing == 0) {
-                                      answers->complete.cancel();
-                                  }
-                              });
+        peers.push_back({.name = fmt::format("{}-{}", to_string(own.role), id),
+                         .id = id,
+                         .votes = is_stop_voter(own, id)});
+        questions.push_back(ask_stop_peer({address, own.ports.control}, context));
     }
-    if (answers->missing > 0) {
-        (void)co_await answers->complete.async_wait(kAwait);
+    const auto states = co_await answers_within(std::move(questions),
+                                                std::chrono::steady_clock::now() + kOwnCheckLimit);
+    for (std::size_t i = 0; i < peers.size(); ++i) {
+        peers[i].state = states[i].value_or(peers[i].state);
     }
-    co_return answers->peers;
+    co_return peers;
 }
 
 boost::asio::awaitable<Result<kafka::Metadata>> read_own_metadata(NodeIdentity identity) {
