@@ -3,6 +3,7 @@
 #include <deque>
 #include <utility>
 
+#include "agent/api/revocation_copy.hpp"
 #include "agent/upgrade/downgrade_check.hpp"
 #include "agent/upgrade/staged_binary.hpp"
 #include "common/net/blocking.hpp"
@@ -23,8 +24,7 @@ net::awaitable<void> AgentUpgrade::begin(Command command) {
     const auto staged = co_await run_blocking(parts_.disk, [&]() -> Result<std::filesystem::path> {
         TRY(auto program,
             stage_binary(command.binary, command.sha256, parts_.folders.run() / "agents"));
-        TRY_VOID(
-            check_downgrade(program, parts_.folders.state() / "revocations.txt", command.reason));
+        TRY_VOID(check_downgrade(program, stored_revocations(parts_.folders), command.reason));
         return program;
     });
     if (!staged) {

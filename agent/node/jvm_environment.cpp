@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 
+#include "common/base/alphanumeric.hpp"
 #include "common/base/collect.hpp"
 #include "common/base/files.hpp"
 #include "common/base/marked_text.hpp"
@@ -55,9 +56,7 @@ bool is_passed_on(const std::string& name, const NodeIdentity& identity) {
 }
 
 bool is_variable_name(const std::string& name) {
-    return !name.empty() && name != "export" && std::ranges::all_of(name, [](char c) {
-        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || is_digit(c) || c == '_';
-    });
+    return !name.empty() && name != "export" && is_alphanumeric_or(name, "_");
 }
 
 // No message quotes the file, because a wrong line can be a part of a secret.
