@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "common/base/clock.hpp"
 #include "common/base/collect.hpp"
 #include "common/base/files.hpp"
 #include "common/cluster/cluster_nodes.hpp"
@@ -72,8 +73,8 @@ boost::asio::awaitable<std::optional<Revocations>> gather_revocations(Revocation
     auto questions = to_vector(peers.agents, [&](const http::Endpoint& agent) {
         return ask_for_revocations(agent, peers.context);
     });
-    const auto answers = co_await answers_within(
-        std::move(questions), std::chrono::steady_clock::now() + kPeerRevocationsLimit);
+    const auto answers = co_await answers_within(std::move(questions),
+                                                 SystemClock().steady() + kPeerRevocationsLimit);
     std::optional<Revocations> merged;
     for (const auto& answer : answers) {
         if (answer && *answer) {

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "agent/node/metadata_volume.hpp"
+#include "common/base/clock.hpp"
 #include "common/base/collect.hpp"
 #include "common/base/json.hpp"
 #include "common/cluster/cluster_nodes.hpp"
@@ -103,7 +104,7 @@ LogPosition latest_recovery_on_this_host(const NodeFolder& own) {
 }
 
 boost::asio::awaitable<KnownRecoveries> ask_latest_recovery(RecoveryWitnesses witnesses) {
-    const auto deadline = std::chrono::steady_clock::now() + kRecoveryAnswer;
+    const auto deadline = SystemClock().steady() + kRecoveryAnswer;
     auto questions = to_vector(witnesses.endpoints, [&](const auto& witness) {
         return await_recovery_witness(witness, witnesses.context, deadline);
     });

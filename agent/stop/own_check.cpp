@@ -11,6 +11,7 @@
 #include "agent/node/accepted_document.hpp"
 #include "agent/node/next_document.hpp"
 #include "agent/relay/broker_login.hpp"
+#include "common/base/clock.hpp"
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
 #include "common/cluster/cluster_nodes.hpp"
@@ -75,8 +76,8 @@ boost::asio::awaitable<std::vector<StopPeer>> ask_stop_peers(std::map<int, std::
                          .votes = is_stop_voter(own, id)});
         questions.push_back(ask_stop_peer({address, own.ports.control}, context));
     }
-    const auto states = co_await answers_within(std::move(questions),
-                                                std::chrono::steady_clock::now() + kOwnCheckLimit);
+    const auto states =
+        co_await answers_within(std::move(questions), SystemClock().steady() + kOwnCheckLimit);
     for (std::size_t i = 0; i < peers.size(); ++i) {
         peers[i].state = states[i].value_or(peers[i].state);
     }
