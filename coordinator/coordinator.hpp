@@ -22,7 +22,7 @@
 #include "coordinator/api/routes.hpp"
 #include "coordinator/coordinator_identity.hpp"
 #include "coordinator/event_log.hpp"
-#include "coordinator/operations/operation_runner.hpp"
+#include "coordinator/operations/runner/operation_runner.hpp"
 #include "coordinator/platform/platform.hpp"
 #include "coordinator/upkeep/settings_keeper.hpp"
 

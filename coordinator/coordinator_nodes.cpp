@@ -8,7 +8,7 @@
 #include "coordinator/admin/admin_cluster.hpp"
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/coordinator.hpp"
-#include "coordinator/operations/move_survey.hpp"
+#include "coordinator/operations/moves/move_survey.hpp"
 
 namespace ballast::coordinator {
 

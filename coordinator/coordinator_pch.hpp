@@ -6,7 +6,7 @@
 #include "coordinator/admin/asked_brokers.hpp"
 #include "coordinator/model/cluster_view.hpp"
 #include "coordinator/operations/operation.hpp"
-#include "coordinator/plan/document_change.hpp"
+#include "coordinator/plan/changes/document_change.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 #include "coordinator/state/cluster_index.hpp"
 #include "coordinator/state/cluster_site.hpp"

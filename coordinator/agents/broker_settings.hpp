@@ -10,7 +10,7 @@
 
 #include "common/agent_api/agent.hpp"
 #include "common/kafka/describe_configs.hpp"
-#include "coordinator/plan/broker_setting.hpp"
+#include "coordinator/plan/changes/broker_setting.hpp"
 
 namespace ballast::coordinator {
 

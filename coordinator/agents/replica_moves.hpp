@@ -14,7 +14,7 @@
 #include "common/kafka/alter_replica_log_dirs.hpp"
 #include "common/kafka/topic_partitions.hpp"
 #include "coordinator/model/disk_use.hpp"
-#include "coordinator/plan/topic_limit.hpp"
+#include "coordinator/plan/placement/topic_limit.hpp"
 
 namespace ballast::coordinator {
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "common/kafka/describe_configs.hpp"
-#include "coordinator/plan/broker_setting.hpp"
+#include "coordinator/plan/changes/broker_setting.hpp"
 
 namespace ballast::coordinator {
 

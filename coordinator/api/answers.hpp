@@ -11,10 +11,10 @@
 #include "common/base/clock.hpp"
 #include "coordinator/model/cluster_view.hpp"
 #include "coordinator/operations/advance.hpp"
-#include "coordinator/operations/operation_book.hpp"
-#include "coordinator/plan/may_stop.hpp"
-#include "coordinator/plan/planned_restarts.hpp"
-#include "coordinator/plan/roll_plan.hpp"
+#include "coordinator/operations/journal/operation_book.hpp"
+#include "coordinator/plan/health/planned_restarts.hpp"
+#include "coordinator/plan/stops/may_stop.hpp"
+#include "coordinator/plan/stops/roll_plan.hpp"
 
 namespace ballast::coordinator {
 

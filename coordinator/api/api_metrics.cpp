@@ -9,8 +9,8 @@
 #include "coordinator/api/gauges.hpp"
 #include "coordinator/api/operation_figures.hpp"
 #include "coordinator/operations/stalls.hpp"
-#include "coordinator/plan/partition_counts.hpp"
-#include "coordinator/plan/verdict.hpp"
+#include "coordinator/plan/health/partition_counts.hpp"
+#include "coordinator/plan/health/verdict.hpp"
 
 namespace ballast::coordinator {
 namespace {

@@ -14,9 +14,9 @@
 #include "coordinator/api/api_row.hpp"
 #include "coordinator/api/json_parts.hpp"
 #include "coordinator/model/agentless_errors.hpp"
-#include "coordinator/operations/roll_options_json.hpp"
+#include "coordinator/operations/journal/roll_options_json.hpp"
 #include "coordinator/plan/evidence.hpp"
-#include "coordinator/plan/verdict.hpp"
+#include "coordinator/plan/health/verdict.hpp"
 
 namespace ballast::coordinator {
 namespace {

@@ -6,8 +6,8 @@
 #include "coordinator/api/answers.hpp"
 #include "coordinator/api/json_parts.hpp"
 #include "coordinator/plan/ensemble.hpp"
-#include "coordinator/plan/partition_counts.hpp"
-#include "coordinator/plan/verdict.hpp"
+#include "coordinator/plan/health/partition_counts.hpp"
+#include "coordinator/plan/health/verdict.hpp"
 
 namespace ballast::coordinator {
 namespace {

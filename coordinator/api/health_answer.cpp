@@ -4,9 +4,9 @@
 
 #include "coordinator/api/answers.hpp"
 #include "coordinator/api/json_parts.hpp"
-#include "coordinator/plan/causes.hpp"
 #include "coordinator/plan/evidence.hpp"
-#include "coordinator/plan/verdict.hpp"
+#include "coordinator/plan/health/causes.hpp"
+#include "coordinator/plan/health/verdict.hpp"
 
 namespace ballast::coordinator {
 namespace {

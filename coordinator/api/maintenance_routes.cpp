@@ -10,7 +10,7 @@
 #include "coordinator/admin/hosts/host_requests.hpp"
 #include "coordinator/api/api_row.hpp"
 #include "coordinator/api/operation_requests.hpp"
-#include "coordinator/operations/outdated.hpp"
+#include "coordinator/operations/journal/outdated.hpp"
 #include "coordinator/platform/hosts/hosts_file.hpp"
 #include "coordinator/platform/hosts/joined_hosts.hpp"
 #include "coordinator/reconcile/maintenance_stages.hpp"

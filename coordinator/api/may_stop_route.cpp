@@ -7,8 +7,8 @@
 #include "coordinator/api/answers.hpp"
 #include "coordinator/api/api_row.hpp"
 #include "coordinator/api/route_guards.hpp"
-#include "coordinator/operations/roll_options_json.hpp"
-#include "coordinator/plan/rack_failure.hpp"
+#include "coordinator/operations/journal/roll_options_json.hpp"
+#include "coordinator/plan/health/rack_failure.hpp"
 #include "coordinator/platform/hosts/admin_files.hpp"
 
 namespace ballast::coordinator {

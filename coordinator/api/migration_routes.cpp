@@ -6,7 +6,7 @@
 
 #include "common/http/envelope.hpp"
 #include "coordinator/api/api_row.hpp"
-#include "coordinator/operations/next_document.hpp"
+#include "coordinator/operations/restarts/next_document.hpp"
 #include "coordinator/reconcile/gate/migration_gate.hpp"
 
 namespace ballast::coordinator {

@@ -12,11 +12,11 @@
 #include "coordinator/api/api_row.hpp"
 #include "coordinator/api/operation_requests.hpp"
 #include "coordinator/api/route_guards.hpp"
+#include "coordinator/operations/journal/outdated.hpp"
 #include "coordinator/operations/kinds.hpp"
-#include "coordinator/operations/outdated.hpp"
+#include "coordinator/plan/changes/generations.hpp"
 #include "coordinator/plan/evidence.hpp"
-#include "coordinator/plan/generations.hpp"
-#include "coordinator/plan/requested_stop.hpp"
+#include "coordinator/plan/stops/requested_stop.hpp"
 
 namespace ballast::coordinator {
 namespace {

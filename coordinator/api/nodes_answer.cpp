@@ -8,7 +8,7 @@
 #include "coordinator/api/answers.hpp"
 #include "coordinator/api/json_parts.hpp"
 #include "coordinator/plan/evidence.hpp"
-#include "coordinator/plan/partition_counts.hpp"
+#include "coordinator/plan/health/partition_counts.hpp"
 
 namespace ballast::coordinator {
 namespace {

@@ -10,8 +10,8 @@
 #include "common/base/units.hpp"
 #include "coordinator/api/answers.hpp"
 #include "coordinator/api/json_parts.hpp"
-#include "coordinator/operations/next_document.hpp"
-#include "coordinator/operations/operation_json.hpp"
+#include "coordinator/operations/journal/operation_json.hpp"
+#include "coordinator/operations/restarts/next_document.hpp"
 
 namespace ballast::coordinator {
 namespace {

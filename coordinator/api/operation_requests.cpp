@@ -15,8 +15,8 @@
 #include "common/cluster/limits.hpp"
 #include "common/http/envelope.hpp"
 #include "coordinator/api/rebalance_routes.hpp"
+#include "coordinator/operations/journal/roll_options_json.hpp"
 #include "coordinator/operations/kinds.hpp"
-#include "coordinator/operations/roll_options_json.hpp"
 
 namespace ballast::coordinator {
 namespace {

@@ -10,8 +10,8 @@
 
 #include "common/base/json.hpp"
 #include "common/http/message.hpp"
-#include "coordinator/operations/operation_book.hpp"
-#include "coordinator/plan/change_gate.hpp"
+#include "coordinator/operations/journal/operation_book.hpp"
+#include "coordinator/plan/changes/change_gate.hpp"
 
 namespace ballast::coordinator {
 

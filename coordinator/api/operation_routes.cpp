@@ -22,7 +22,7 @@
 #include "coordinator/api/rebalance_routes.hpp"
 #include "coordinator/api/revision_routes.hpp"
 #include "coordinator/api/staged_routes.hpp"
-#include "coordinator/operations/moved_journal.hpp"
+#include "coordinator/operations/journal/moved_journal.hpp"
 #include "coordinator/reconcile/member_goals.hpp"
 #include "coordinator/store/kept_inventories.hpp"
 

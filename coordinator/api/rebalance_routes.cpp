@@ -19,7 +19,7 @@
 #include "coordinator/api/answers.hpp"
 #include "coordinator/api/api_row.hpp"
 #include "coordinator/api/json_parts.hpp"
-#include "coordinator/operations/roll_options_json.hpp"
+#include "coordinator/operations/journal/roll_options_json.hpp"
 #include "coordinator/reconcile/gate/rebalance_gate.hpp"
 
 namespace ballast::coordinator {

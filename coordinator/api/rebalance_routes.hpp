@@ -8,7 +8,7 @@
 
 #include "common/base/result.hpp"
 #include "coordinator/api/routes.hpp"
-#include "coordinator/operations/operation_book.hpp"
+#include "coordinator/operations/journal/operation_book.hpp"
 
 namespace ballast::coordinator {
 

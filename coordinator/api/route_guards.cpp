@@ -5,7 +5,7 @@
 #include "common/document/document.hpp"
 #include "common/document/secrets.hpp"
 #include "common/http/envelope.hpp"
-#include "coordinator/plan/generations.hpp"
+#include "coordinator/plan/changes/generations.hpp"
 
 namespace ballast::coordinator {
 namespace {

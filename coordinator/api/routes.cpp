@@ -24,9 +24,9 @@
 #include "coordinator/api/route_guards.hpp"
 #include "coordinator/api/setting_routes.hpp"
 #include "coordinator/api/usage_routes.hpp"
-#include "coordinator/operations/roll_options_json.hpp"
+#include "coordinator/operations/journal/roll_options_json.hpp"
 #include "coordinator/operations/stalls.hpp"
-#include "coordinator/plan/birth.hpp"
+#include "coordinator/plan/changes/birth.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/reconcile/recovery_plan.hpp"
 

@@ -20,9 +20,9 @@
 #include "coordinator/api/events.hpp"
 #include "coordinator/model/disk_use.hpp"
 #include "coordinator/model/revision.hpp"
-#include "coordinator/operations/operation_runner.hpp"
-#include "coordinator/plan/broker_setting.hpp"
-#include "coordinator/plan/departures.hpp"
+#include "coordinator/operations/runner/operation_runner.hpp"
+#include "coordinator/plan/changes/broker_setting.hpp"
+#include "coordinator/plan/stops/departures.hpp"
 #include "coordinator/reconcile/gate/gate.hpp"
 #include "coordinator/usage/usage.hpp"
 

@@ -7,7 +7,7 @@
 #include "common/document/secrets.hpp"
 #include "common/http/envelope.hpp"
 #include "coordinator/api/api_row.hpp"
-#include "coordinator/plan/document_change.hpp"
+#include "coordinator/plan/changes/document_change.hpp"
 
 namespace ballast::coordinator {
 namespace {

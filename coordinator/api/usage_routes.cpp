@@ -13,7 +13,7 @@
 #include "coordinator/api/gauges.hpp"
 #include "coordinator/api/json_parts.hpp"
 #include "coordinator/plan/evidence.hpp"
-#include "coordinator/plan/partition_counts.hpp"
+#include "coordinator/plan/health/partition_counts.hpp"
 
 namespace ballast::coordinator {
 namespace {

@@ -4,7 +4,7 @@
 #include "coordinator/api/answers.hpp"
 #include "coordinator/api/json_parts.hpp"
 #include "coordinator/plan/evidence.hpp"
-#include "coordinator/plan/rebalance_plan.hpp"
+#include "coordinator/plan/placement/rebalance_plan.hpp"
 
 namespace ballast::coordinator {
 namespace {

@@ -1,10 +1,21 @@
 ballast_library(coordinator_operations
-  SOURCES advance.cpp canaries.cpp kinds.cpp leaders_return.cpp move_limits.cpp move_survey.cpp moved_journal.cpp moves.cpp moving_replicas.cpp new_agents.cpp new_settings.cpp settings_in_quorum.cpp next_document.cpp outdated.cpp next_restarts.cpp nodes_in_hand.cpp
-    operation.cpp operation_book.cpp operation_json.cpp preferred_leaders.cpp roll_options_json.cpp turns.cpp migrating.cpp votes.cpp move_measures.cpp move_rounds.cpp move_steps.cpp moving_on_disks.cpp
-    drain_copies.cpp drain_record.cpp drain_survey.cpp drained_brokers.cpp original_orders.cpp
-    draining.cpp handover.cpp replica_orders.cpp move_cancel.cpp replica_failures.cpp pool_change.cpp staged.cpp stalls.cpp
-    repair_starts.cpp client_check.cpp auto_throttle.cpp
+  SOURCES advance.cpp kinds.cpp operation.cpp stalls.cpp turns.cpp
+    clients/canaries.cpp clients/client_check.cpp
+    drains/drain_copies.cpp drains/drain_record.cpp drains/drain_survey.cpp
+    drains/drained_brokers.cpp drains/draining.cpp drains/original_orders.cpp
+    journal/moved_journal.cpp journal/operation_book.cpp journal/operation_json.cpp
+    journal/outdated.cpp journal/pool_change.cpp journal/roll_options_json.cpp journal/staged.cpp
+    leaders/handover.cpp leaders/leaders_return.cpp leaders/preferred_leaders.cpp
+    leaders/replica_orders.cpp
+    moves/auto_throttle.cpp moves/move_cancel.cpp moves/move_limits.cpp moves/move_measures.cpp
+    moves/move_rounds.cpp moves/move_steps.cpp moves/move_survey.cpp moves/moves.cpp
+    moves/moving_on_disks.cpp moves/moving_replicas.cpp moves/replica_failures.cpp
+    quorum/migrating.cpp quorum/votes.cpp
+    restarts/new_agents.cpp restarts/next_document.cpp restarts/next_restarts.cpp
+    restarts/nodes_in_hand.cpp restarts/repair_starts.cpp
+    settings/new_settings.cpp settings/settings_in_quorum.cpp
   DEPS ballast_agent_messages ballast_coordinator_plan)
-ballast_library(coordinator_operation_runner IO SOURCES operation_runner.cpp send_order.cpp quorum_orders.cpp
-  aftercare.cpp drain_keeper.cpp give_order.cpp move_questions.cpp
+ballast_library(coordinator_operation_runner IO
+  SOURCES runner/aftercare.cpp runner/drain_keeper.cpp runner/give_order.cpp runner/move_questions.cpp
+    runner/operation_runner.cpp runner/quorum_orders.cpp runner/send_order.cpp
   DEPS ballast_coordinator_agents ballast_coordinator_operations)

@@ -6,12 +6,12 @@
 #include <array>
 
 #include "common/agent_api/dynamic_settings.hpp"
-#include "coordinator/operations/canaries.hpp"
+#include "coordinator/operations/clients/canaries.hpp"
 #include "coordinator/operations/kinds.hpp"
-#include "coordinator/operations/replica_orders.hpp"
+#include "coordinator/operations/leaders/replica_orders.hpp"
 #include "coordinator/operations/stalls.hpp"
 #include "coordinator/plan/evidence.hpp"
-#include "coordinator/plan/node_rule.hpp"
+#include "coordinator/plan/stops/node_rule.hpp"
 
 namespace ballast::coordinator {
 namespace {

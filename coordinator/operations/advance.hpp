@@ -18,11 +18,11 @@
 #include "common/kafka/topic_partitions.hpp"
 #include "coordinator/model/cluster_view.hpp"
 #include "coordinator/model/disk_use.hpp"
-#include "coordinator/operations/auto_throttle.hpp"
-#include "coordinator/operations/move_window.hpp"
+#include "coordinator/operations/moves/auto_throttle.hpp"
+#include "coordinator/operations/moves/move_window.hpp"
 #include "coordinator/operations/operation.hpp"
 #include "coordinator/plan/finding.hpp"
-#include "coordinator/plan/topic_limit.hpp"
+#include "coordinator/plan/placement/topic_limit.hpp"
 
 namespace ballast::coordinator {
 

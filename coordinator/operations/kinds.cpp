@@ -1,6 +1,6 @@
 #include "coordinator/operations/kinds.hpp"
-#include "coordinator/operations/maintenance_marks.hpp"
-#include "coordinator/plan/failing_nodes.hpp"
+#include "coordinator/operations/journal/maintenance_marks.hpp"
+#include "coordinator/plan/health/failing_nodes.hpp"
 
 #include <fmt/format.h>
 #include <json/value.h>
@@ -13,17 +13,17 @@
 
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
-#include "coordinator/operations/drained_brokers.hpp"
-#include "coordinator/operations/migrating.hpp"
-#include "coordinator/operations/moving_on_disks.hpp"
-#include "coordinator/operations/moving_replicas.hpp"
-#include "coordinator/operations/new_agents.hpp"
-#include "coordinator/operations/new_settings.hpp"
-#include "coordinator/operations/next_restarts.hpp"
-#include "coordinator/operations/nodes_in_hand.hpp"
-#include "coordinator/operations/votes.hpp"
+#include "coordinator/operations/drains/drained_brokers.hpp"
+#include "coordinator/operations/moves/moving_on_disks.hpp"
+#include "coordinator/operations/moves/moving_replicas.hpp"
+#include "coordinator/operations/quorum/migrating.hpp"
+#include "coordinator/operations/quorum/votes.hpp"
+#include "coordinator/operations/restarts/new_agents.hpp"
+#include "coordinator/operations/restarts/next_restarts.hpp"
+#include "coordinator/operations/restarts/nodes_in_hand.hpp"
+#include "coordinator/operations/settings/new_settings.hpp"
 #include "coordinator/plan/evidence.hpp"
-#include "coordinator/plan/node_rule.hpp"
+#include "coordinator/plan/stops/node_rule.hpp"
 
 namespace ballast::coordinator {
 namespace {

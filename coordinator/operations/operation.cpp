@@ -8,7 +8,7 @@
 
 #include "common/base/text.hpp"
 #include "coordinator/operations/kinds.hpp"
-#include "coordinator/operations/new_settings.hpp"
+#include "coordinator/operations/settings/new_settings.hpp"
 
 namespace ballast::coordinator {
 namespace {

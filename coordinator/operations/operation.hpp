@@ -13,12 +13,12 @@
 
 #include "common/base/clock.hpp"
 #include "common/cluster/node_identity.hpp"
-#include "coordinator/operations/client_check_state.hpp"
-#include "coordinator/operations/moves.hpp"
-#include "coordinator/operations/staged.hpp"
-#include "coordinator/plan/broker_setting.hpp"
-#include "coordinator/plan/planned_restarts.hpp"
-#include "coordinator/plan/roll_plan.hpp"
+#include "coordinator/operations/clients/client_check_state.hpp"
+#include "coordinator/operations/journal/staged.hpp"
+#include "coordinator/operations/moves/moves.hpp"
+#include "coordinator/plan/changes/broker_setting.hpp"
+#include "coordinator/plan/health/planned_restarts.hpp"
+#include "coordinator/plan/stops/roll_plan.hpp"
 
 namespace ballast::coordinator {
 

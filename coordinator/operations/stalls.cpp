@@ -10,7 +10,7 @@
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
 #include "common/document/migration.hpp"
-#include "coordinator/operations/client_check.hpp"
+#include "coordinator/operations/clients/client_check.hpp"
 #include "coordinator/operations/kinds.hpp"
 #include "coordinator/plan/evidence.hpp"
 

@@ -5,7 +5,7 @@
 #include <chrono>
 
 #include "coordinator/operations/advance.hpp"
-#include "coordinator/plan/planned_restarts.hpp"
+#include "coordinator/plan/health/planned_restarts.hpp"
 
 namespace ballast::coordinator {
 

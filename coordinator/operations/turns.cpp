@@ -5,11 +5,11 @@
 
 #include <algorithm>
 
-#include "coordinator/operations/client_check.hpp"
-#include "coordinator/operations/next_document.hpp"
-#include "coordinator/operations/repair_starts.hpp"
+#include "coordinator/operations/clients/client_check.hpp"
+#include "coordinator/operations/restarts/next_document.hpp"
+#include "coordinator/operations/restarts/repair_starts.hpp"
 #include "coordinator/plan/evidence.hpp"
-#include "coordinator/plan/failing_nodes.hpp"
+#include "coordinator/plan/health/failing_nodes.hpp"
 
 namespace ballast::coordinator {
 namespace {

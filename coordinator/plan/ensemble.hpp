@@ -11,7 +11,7 @@
 
 #include "coordinator/model/cluster_view.hpp"
 #include "coordinator/plan/finding.hpp"
-#include "coordinator/plan/may_stop.hpp"
+#include "coordinator/plan/stops/may_stop.hpp"
 
 namespace ballast::coordinator {
 

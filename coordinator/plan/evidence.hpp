@@ -7,7 +7,7 @@
 
 #include "coordinator/model/cluster_view.hpp"
 #include "coordinator/plan/finding.hpp"
-#include "coordinator/plan/partition_rule.hpp"
+#include "coordinator/plan/stops/partition_rule.hpp"
 
 namespace ballast::coordinator {
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "coordinator/operations/move_survey.hpp"
+#include "coordinator/operations/moves/move_survey.hpp"
 #include "coordinator/plan/evidence.hpp"
 
 namespace ballast::coordinator {

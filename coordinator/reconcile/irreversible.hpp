@@ -4,7 +4,7 @@
 #include <string>
 
 #include "common/document/document.hpp"
-#include "coordinator/operations/operation_book.hpp"
+#include "coordinator/operations/journal/operation_book.hpp"
 
 namespace ballast::coordinator {
 

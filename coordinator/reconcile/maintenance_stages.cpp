@@ -9,11 +9,11 @@
 #include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/roles.hpp"
-#include "coordinator/operations/drained_brokers.hpp"
+#include "coordinator/operations/drains/drained_brokers.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
-#include "coordinator/plan/maintenance_advice.hpp"
-#include "coordinator/plan/settled.hpp"
+#include "coordinator/plan/health/maintenance_advice.hpp"
+#include "coordinator/plan/stops/settled.hpp"
 #include "coordinator/reconcile/staged_kinds.hpp"
 
 namespace ballast::coordinator {

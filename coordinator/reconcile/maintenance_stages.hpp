@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "coordinator/operations/maintenance_marks.hpp"
+#include "coordinator/operations/journal/maintenance_marks.hpp"
 #include "coordinator/reconcile/stage.hpp"
 
 namespace ballast::coordinator {

@@ -8,7 +8,7 @@
 #include "common/document/document.hpp"
 #include "coordinator/model/cluster_view.hpp"
 #include "coordinator/model/instances.hpp"
-#include "coordinator/operations/staged.hpp"
+#include "coordinator/operations/journal/staged.hpp"
 
 namespace ballast::coordinator {
 

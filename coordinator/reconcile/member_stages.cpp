@@ -8,10 +8,10 @@
 #include "common/agent_api/symptoms.hpp"
 #include "common/base/text.hpp"
 #include "common/document/members.hpp"
+#include "coordinator/operations/journal/pool_change.hpp"
 #include "coordinator/operations/kinds.hpp"
-#include "coordinator/operations/pool_change.hpp"
 #include "coordinator/plan/evidence.hpp"
-#include "coordinator/plan/settled.hpp"
+#include "coordinator/plan/stops/settled.hpp"
 #include "coordinator/reconcile/staged_kinds.hpp"
 #include "coordinator/upkeep/former_brokers.hpp"
 

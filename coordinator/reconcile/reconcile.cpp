@@ -7,9 +7,9 @@
 #include <utility>
 
 #include "common/base/text.hpp"
-#include "coordinator/operations/incomplete.hpp"
+#include "coordinator/operations/journal/incomplete.hpp"
+#include "coordinator/operations/journal/pool_change.hpp"
 #include "coordinator/operations/kinds.hpp"
-#include "coordinator/operations/pool_change.hpp"
 #include "coordinator/operations/stalls.hpp"
 #include "coordinator/reconcile/cordons.hpp"
 #include "coordinator/reconcile/staged_kinds.hpp"

@@ -32,7 +32,7 @@
 #include "coordinator/guard/quorum_effects.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
-#include "coordinator/plan/lost_majority.hpp"
+#include "coordinator/plan/health/lost_majority.hpp"
 #include "coordinator/reconcile/recovery_stages.hpp"
 
 namespace ballast::coordinator {

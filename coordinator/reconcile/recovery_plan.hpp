@@ -9,7 +9,7 @@
 #include "common/document/document.hpp"
 #include "coordinator/guard/effect.hpp"
 #include "coordinator/model/cluster_view.hpp"
-#include "coordinator/operations/staged.hpp"
+#include "coordinator/operations/journal/staged.hpp"
 
 namespace ballast::coordinator {
 

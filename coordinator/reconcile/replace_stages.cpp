@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "common/base/text.hpp"
-#include "coordinator/operations/votes.hpp"
+#include "coordinator/operations/quorum/votes.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/reconcile/member_stages.hpp"

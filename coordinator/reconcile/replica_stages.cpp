@@ -6,7 +6,7 @@
 
 #include "common/base/display_width.hpp"
 #include "common/base/text.hpp"
-#include "coordinator/operations/replica_orders.hpp"
+#include "coordinator/operations/leaders/replica_orders.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/min_isr.hpp"

@@ -3,7 +3,7 @@
 
 #include <string_view>
 
-#include "coordinator/plan/may_stop.hpp"
+#include "coordinator/plan/stops/may_stop.hpp"
 #include "coordinator/reconcile/stage.hpp"
 
 namespace ballast::coordinator {

@@ -5,11 +5,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "coordinator/plan/changes/migration.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
-#include "coordinator/plan/migration.hpp"
-#include "coordinator/plan/node_rule.hpp"
-#include "coordinator/plan/roll_plan.hpp"
+#include "coordinator/plan/stops/node_rule.hpp"
+#include "coordinator/plan/stops/roll_plan.hpp"
 #include "coordinator/reconcile/member_stages.hpp"
 
 namespace ballast::coordinator {

@@ -15,7 +15,7 @@
 #include "common/document/document.hpp"
 #include "coordinator/model/cluster_view.hpp"
 #include "coordinator/model/instances.hpp"
-#include "coordinator/operations/operation_book.hpp"
+#include "coordinator/operations/journal/operation_book.hpp"
 
 namespace ballast::coordinator {
 

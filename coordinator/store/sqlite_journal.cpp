@@ -12,8 +12,8 @@
 #include <utility>
 
 #include "common/base/json.hpp"
-#include "coordinator/operations/operation_book.hpp"
-#include "coordinator/operations/operation_json.hpp"
+#include "coordinator/operations/journal/operation_book.hpp"
+#include "coordinator/operations/journal/operation_json.hpp"
 
 namespace ballast::coordinator {
 namespace {

@@ -5,7 +5,7 @@
 #include <memory>
 
 #include "common/base/result.hpp"
-#include "coordinator/operations/operation_journal.hpp"
+#include "coordinator/operations/journal/operation_journal.hpp"
 
 namespace ballast::coordinator {
 

@@ -6,7 +6,7 @@
 #include "common/net/pause.hpp"
 #include "coordinator/admin/admin_cluster.hpp"
 #include "coordinator/pki/certificates.hpp"
-#include "coordinator/plan/generations.hpp"
+#include "coordinator/plan/changes/generations.hpp"
 #include "coordinator/platform/hosts/admin_files.hpp"
 #include "coordinator/platform/hosts/host_nodes.hpp"
 #include "coordinator/platform/hosts/joined_hosts.hpp"

@@ -11,7 +11,7 @@
 #include "coordinator/admin/certificates/rotation.hpp"
 #include "coordinator/credentials/user_accounts.hpp"
 #include "coordinator/pki/certificate_look.hpp"
-#include "coordinator/plan/generations.hpp"
+#include "coordinator/plan/changes/generations.hpp"
 #include "coordinator/upkeep/expiry_findings.hpp"
 
 namespace ballast::coordinator {

@@ -6,7 +6,7 @@
 #include "common/base/units.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
-#include "coordinator/plan/stray_rules.hpp"
+#include "coordinator/plan/health/stray_rules.hpp"
 
 namespace ballast::coordinator {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <optional>
 #include "coordinator/model/cluster_view.hpp"
-#include "coordinator/operations/operation_book.hpp"
+#include "coordinator/operations/journal/operation_book.hpp"
 
 namespace ballast::coordinator {
 

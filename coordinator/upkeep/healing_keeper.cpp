@@ -3,7 +3,7 @@
 #include "common/base/units.hpp"
 #include "common/net/blocking.hpp"
 #include "common/net/pause.hpp"
-#include "coordinator/plan/generations.hpp"
+#include "coordinator/plan/changes/generations.hpp"
 #include "coordinator/upkeep/healing.hpp"
 
 namespace ballast::coordinator {

@@ -1,7 +1,7 @@
 // Starts the operations that healing.hpp asks for, and reports dead brokers in `health`.
 #pragma once
 
-#include "coordinator/operations/operation_book.hpp"
+#include "coordinator/operations/journal/operation_book.hpp"
 #include "coordinator/upkeep/upkeep_parts.hpp"
 
 namespace ballast::coordinator {

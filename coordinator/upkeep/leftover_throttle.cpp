@@ -7,8 +7,8 @@
 #include <set>
 
 #include "coordinator/plan/evidence.hpp"
-#include "coordinator/plan/partition_counts.hpp"
-#include "coordinator/plan/settled.hpp"
+#include "coordinator/plan/health/partition_counts.hpp"
+#include "coordinator/plan/stops/settled.hpp"
 
 namespace ballast::coordinator {
 

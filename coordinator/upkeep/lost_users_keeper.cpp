@@ -13,8 +13,8 @@
 #include "coordinator/admin/guarded_request.hpp"
 #include "coordinator/admin/users/user_directory.hpp"
 #include "coordinator/guard/requests.hpp"
+#include "coordinator/plan/changes/generations.hpp"
 #include "coordinator/plan/evidence.hpp"
-#include "coordinator/plan/generations.hpp"
 #include "coordinator/upkeep/lost_users.hpp"
 
 namespace ballast::coordinator {

@@ -1,7 +1,7 @@
 #include "coordinator/upkeep/new_brokers.hpp"
 
 #include "coordinator/plan/evidence.hpp"
-#include "coordinator/plan/stray_rules.hpp"
+#include "coordinator/plan/health/stray_rules.hpp"
 
 namespace ballast::coordinator {
 

@@ -9,8 +9,8 @@
 #include "common/net/blocking.hpp"
 #include "common/net/pause.hpp"
 #include "coordinator/agents/broker_channel.hpp"
+#include "coordinator/plan/changes/generations.hpp"
 #include "coordinator/plan/evidence.hpp"
-#include "coordinator/plan/generations.hpp"
 #include "coordinator/upkeep/former_brokers.hpp"
 
 namespace ballast::coordinator {

@@ -12,7 +12,7 @@
 #include "common/net/pause.hpp"
 #include "coordinator/admin/users/enforcement.hpp"
 #include "coordinator/plan/evidence.hpp"
-#include "coordinator/plan/revocation_proofs.hpp"
+#include "coordinator/plan/health/revocation_proofs.hpp"
 #include "coordinator/state/revocation_file.hpp"
 
 namespace ballast::coordinator {

@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "coordinator/operations/operation_book.hpp"
+#include "coordinator/operations/journal/operation_book.hpp"
 #include "coordinator/upkeep/settings_plan.hpp"
 #include "coordinator/upkeep/stray_nodes.hpp"
 #include "coordinator/upkeep/upkeep_parts.hpp"

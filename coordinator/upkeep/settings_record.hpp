@@ -8,7 +8,7 @@
 #include <string_view>
 
 #include "common/base/result.hpp"
-#include "coordinator/plan/broker_setting.hpp"
+#include "coordinator/plan/changes/broker_setting.hpp"
 
 namespace ballast::coordinator {
 

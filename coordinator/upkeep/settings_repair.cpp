@@ -13,11 +13,11 @@
 #include "coordinator/agents/min_isr_cache.hpp"
 #include "coordinator/agents/setting_rules.hpp"
 #include "coordinator/guard/risky_settings.hpp"
-#include "coordinator/operations/new_settings.hpp"
+#include "coordinator/operations/settings/new_settings.hpp"
+#include "coordinator/plan/changes/settings_trial.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
-#include "coordinator/plan/failing_nodes.hpp"
-#include "coordinator/plan/settings_trial.hpp"
+#include "coordinator/plan/health/failing_nodes.hpp"
 #include "coordinator/upkeep/settings_plan.hpp"
 
 namespace ballast::coordinator {

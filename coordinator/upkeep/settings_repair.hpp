@@ -1,8 +1,8 @@
 // Decides how dynamic settings are taken back while they crash the brokers. Pure.
 #pragma once
 
-#include "coordinator/operations/operation_book.hpp"
-#include "coordinator/plan/document_change.hpp"
+#include "coordinator/operations/journal/operation_book.hpp"
+#include "coordinator/plan/changes/document_change.hpp"
 
 namespace ballast::coordinator {
 

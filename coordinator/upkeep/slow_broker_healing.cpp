@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 #include "common/base/units.hpp"
 #include "coordinator/plan/evidence.hpp"
-#include "coordinator/plan/slow_brokers.hpp"
+#include "coordinator/plan/health/slow_brokers.hpp"
 
 namespace ballast::coordinator {
 namespace {

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 #include "coordinator/model/cluster_view.hpp"
-#include "coordinator/operations/operation_book.hpp"
+#include "coordinator/operations/journal/operation_book.hpp"
 
 namespace ballast::coordinator {
 

@@ -9,8 +9,8 @@
 #include "coordinator/admin/admin_cluster.hpp"
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/admin/node_choice.hpp"
-#include "coordinator/plan/generations.hpp"
-#include "coordinator/plan/slow_brokers.hpp"
+#include "coordinator/plan/changes/generations.hpp"
+#include "coordinator/plan/health/slow_brokers.hpp"
 #include "coordinator/upkeep/healing.hpp"
 #include "coordinator/upkeep/slow_broker_healing.hpp"
 

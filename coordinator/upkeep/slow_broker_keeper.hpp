@@ -2,8 +2,8 @@
 #pragma once
 
 #include "coordinator/admin/admin_work.hpp"
-#include "coordinator/operations/operation_book.hpp"
-#include "coordinator/plan/departures.hpp"
+#include "coordinator/operations/journal/operation_book.hpp"
+#include "coordinator/plan/stops/departures.hpp"
 #include "coordinator/upkeep/upkeep_parts.hpp"
 
 namespace ballast::coordinator {

@@ -6,7 +6,7 @@
 #include "common/base/text.hpp"
 #include "common/net/blocking.hpp"
 #include "common/net/pause.hpp"
-#include "coordinator/operations/outdated.hpp"
+#include "coordinator/operations/journal/outdated.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/platform/hosts/stored_state.hpp"
 #include "coordinator/state/file_lock.hpp"

@@ -2,7 +2,7 @@
 // state to the nodes, adopts a newer one from them, and cancels operations with an outdated base.
 #pragma once
 
-#include "coordinator/operations/operation_runner.hpp"
+#include "coordinator/operations/runner/operation_runner.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 #include "coordinator/upkeep/upkeep_parts.hpp"
 

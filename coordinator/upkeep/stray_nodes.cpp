@@ -9,8 +9,8 @@
 #include "common/document/pools.hpp"
 #include "coordinator/agents/min_isr_cache.hpp"
 #include "coordinator/agents/setting_rules.hpp"
-#include "coordinator/plan/document_change.hpp"
-#include "coordinator/plan/stray_rules.hpp"
+#include "coordinator/plan/changes/document_change.hpp"
+#include "coordinator/plan/health/stray_rules.hpp"
 
 namespace ballast::coordinator {
 namespace {

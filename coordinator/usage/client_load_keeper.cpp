@@ -13,9 +13,9 @@
 #include "coordinator/agents/broker_channel.hpp"
 #include "coordinator/guard/requests.hpp"
 #include "coordinator/inventory/temporary_quota.hpp"
-#include "coordinator/plan/client_errors.hpp"
+#include "coordinator/plan/changes/generations.hpp"
 #include "coordinator/plan/evidence.hpp"
-#include "coordinator/plan/generations.hpp"
+#include "coordinator/plan/health/client_errors.hpp"
 
 namespace ballast::coordinator {
 namespace {

@@ -41,7 +41,7 @@ INCLUDES = [
 READS_MESSAGES = ["coordinator/cli/output/errors", "common/agent_api/client_errors",
                   "coordinator/admin/(cluster_kafka|support/thread_dump|topics/refusals)",
                   "coordinator/agents/setting_rules", "coordinator/cli/security/acl_uses",
-                  "coordinator/plan/requested_stop"]  # It finds the command that a user would paste from an advice.
+                  "coordinator/plan/stops/requested_stop"]  # It finds the command that a user would paste from an advice.
 
 # (files, call, except for files, why)
 CALLS = [

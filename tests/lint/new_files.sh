@@ -16,6 +16,11 @@ if ! git cat-file -e "$base^{commit}" 2>/dev/null; then
   exit 77
 fi
 added=$(git diff --find-renames -l0 --diff-filter=A --name-only "$base" -- "${@:2}")
+# These two directories were flat. Git misses the move of a file that has also changed much.
+added=$(awk 'NR == FNR { old[$0]; next }
+  { name = $0; sub(/.*\//, "", name); split($0, part, "/") }
+  !((part[1] "/" part[2] "/" name) in old)' \
+  <(echo .; git ls-tree --name-only "$base" coordinator/operations/ coordinator/plan/) - <<<"$added")
 if [ "$recent" = yes ]; then
   changed=$("$here/changed_files.sh" .)
   added=$(comm -12 <(sort <<<"$added") <(sort <<<"$changed"))

@@ -10,7 +10,7 @@
 #include "common/base/text.hpp"
 #include "coordinator/admin/admin_route.hpp"
 #include "coordinator/admin/tokens/named_tokens.hpp"
-#include "coordinator/operations/staged.hpp"
+#include "coordinator/operations/journal/staged.hpp"
 
 namespace ballast {
 namespace {

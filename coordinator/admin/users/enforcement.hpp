@@ -9,7 +9,7 @@
 #include "common/base/result.hpp"
 #include "common/cluster/node_identity.hpp"
 #include "coordinator/admin/admin_cluster.hpp"
-#include "coordinator/plan/revocation_proofs.hpp"
+#include "coordinator/plan/health/revocation_proofs.hpp"
 
 namespace ballast {
 

@@ -8,7 +8,7 @@
 #include "common/tls/authority.hpp"
 #include "common/tls/lifetimes.hpp"
 #include "coordinator/credentials/user_accounts.hpp"
-#include "coordinator/plan/super_users.hpp"
+#include "coordinator/plan/changes/super_users.hpp"
 #include "coordinator/state/revocation_file.hpp"
 
 namespace ballast {

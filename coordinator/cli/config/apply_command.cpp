@@ -25,9 +25,9 @@
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/scaling/scale_command.hpp"
 #include "coordinator/host/client/document_file.hpp"
-#include "coordinator/operations/incomplete.hpp"
-#include "coordinator/plan/revision_text.hpp"
-#include "coordinator/plan/stale_revision.hpp"
+#include "coordinator/operations/journal/incomplete.hpp"
+#include "coordinator/plan/changes/revision_text.hpp"
+#include "coordinator/plan/changes/stale_revision.hpp"
 #include "coordinator/state/cluster_index.hpp"
 #include "coordinator/state/helm_release.hpp"
 

@@ -6,7 +6,7 @@
 #include "common/base/result.hpp"
 #include "coordinator/cli/frame/command_table.hpp"
 #include "coordinator/cli/output/terminal.hpp"
-#include "coordinator/plan/change_gate.hpp"
+#include "coordinator/plan/changes/change_gate.hpp"
 
 namespace ballast::cli {
 

@@ -20,7 +20,7 @@
 #include "coordinator/cli/operations/operation_exit_codes.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
-#include "coordinator/plan/revision_text.hpp"
+#include "coordinator/plan/changes/revision_text.hpp"
 
 namespace ballast::cli {
 namespace {

@@ -10,7 +10,7 @@
 #include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
-#include "coordinator/plan/revision_text.hpp"
+#include "coordinator/plan/changes/revision_text.hpp"
 
 namespace ballast::cli {
 namespace {

@@ -11,7 +11,7 @@
 #include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
-#include "coordinator/operations/drained_brokers.hpp"
+#include "coordinator/operations/drains/drained_brokers.hpp"
 
 namespace ballast::cli {
 namespace {

@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include "common/agent_api/stop_purpose.hpp"
-#include "coordinator/operations/new_agents.hpp"
+#include "coordinator/operations/restarts/new_agents.hpp"
 
 namespace ballast::cli {
 namespace {

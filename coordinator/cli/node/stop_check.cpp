@@ -9,7 +9,7 @@
 #include "common/base/display_width.hpp"
 #include "common/base/text.hpp"
 #include "common/http/server.hpp"
-#include "coordinator/plan/node_rule.hpp"
+#include "coordinator/plan/stops/node_rule.hpp"
 
 namespace ballast::cli {
 namespace {

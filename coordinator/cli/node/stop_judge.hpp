@@ -7,7 +7,7 @@
 #include "common/agent_api/agent.hpp"
 #include "common/base/result.hpp"
 #include "coordinator/cli/client/cluster_choice.hpp"
-#include "coordinator/plan/requested_stop.hpp"
+#include "coordinator/plan/stops/requested_stop.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 
 namespace ballast::cli {

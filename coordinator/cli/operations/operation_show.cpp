@@ -13,7 +13,7 @@
 #include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
-#include "coordinator/operations/incomplete.hpp"
+#include "coordinator/operations/journal/incomplete.hpp"
 
 namespace ballast::cli {
 namespace {

@@ -18,7 +18,7 @@
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/status/pages.hpp"
 #include "coordinator/host/client/interrupt_wait.hpp"
-#include "coordinator/plan/rebalance_plan.hpp"
+#include "coordinator/plan/placement/rebalance_plan.hpp"
 #include "coordinator/platform/local/node_layout.hpp"
 
 namespace ballast::cli {

@@ -23,7 +23,7 @@
 #include "coordinator/cli/topics/api_answers.hpp"
 #include "coordinator/cli/up/up.hpp"
 #include "coordinator/contract/codec.hpp"
-#include "coordinator/operations/incomplete.hpp"
+#include "coordinator/operations/journal/incomplete.hpp"
 #include "coordinator/state/cluster_index.hpp"
 #include "coordinator/state/helm_release.hpp"
 

@@ -9,7 +9,7 @@
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/host/client/document_file.hpp"
-#include "coordinator/plan/stale_revision.hpp"
+#include "coordinator/plan/changes/stale_revision.hpp"
 
 namespace ballast::cli {
 

@@ -7,7 +7,7 @@
 #include "common/base/result.hpp"
 #include "coordinator/cli/up/options.hpp"
 #include "coordinator/model/revision.hpp"
-#include "coordinator/plan/document_change.hpp"
+#include "coordinator/plan/changes/document_change.hpp"
 
 namespace ballast::cli {
 

@@ -7,8 +7,8 @@
 
 #include "common/cluster/roles.hpp"
 #include "common/kafka/stored_metadata.hpp"
-#include "coordinator/plan/upgrade_notes.hpp"
-#include "coordinator/plan/version_check.hpp"
+#include "coordinator/plan/changes/upgrade_notes.hpp"
+#include "coordinator/plan/changes/version_check.hpp"
 #include "coordinator/state/revisions.hpp"
 
 namespace ballast::cli {

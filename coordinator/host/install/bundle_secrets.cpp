@@ -4,7 +4,7 @@
 
 #include "common/base/json.hpp"
 #include "common/cluster/replication_password.hpp"
-#include "coordinator/operations/moved_journal.hpp"
+#include "coordinator/operations/journal/moved_journal.hpp"
 #include "coordinator/pki/authorities.hpp"
 #include "coordinator/pki/certificates.hpp"
 #include "coordinator/platform/hosts/joined_hosts.hpp"

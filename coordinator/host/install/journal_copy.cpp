@@ -7,7 +7,7 @@
 #include "common/base/json.hpp"
 #include "coordinator/host/client/coordinator_client.hpp"
 #include "coordinator/host/install/bundle_secrets.hpp"
-#include "coordinator/operations/moved_journal.hpp"
+#include "coordinator/operations/journal/moved_journal.hpp"
 #include "coordinator/state/owned_files.hpp"
 
 namespace ballast {

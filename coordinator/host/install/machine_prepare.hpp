@@ -8,7 +8,7 @@
 #include <vector>
 
 #include <optional>
-#include "coordinator/plan/document_change.hpp"
+#include "coordinator/plan/changes/document_change.hpp"
 #include "coordinator/platform/hosts/machine_files.hpp"
 
 namespace ballast {

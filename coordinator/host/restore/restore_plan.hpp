@@ -7,7 +7,7 @@
 
 #include <set>
 #include "common/base/result.hpp"
-#include "coordinator/plan/generations.hpp"
+#include "coordinator/plan/changes/generations.hpp"
 #include "coordinator/state/backup_file.hpp"
 
 namespace ballast {

@@ -9,7 +9,7 @@
 #include "common/cluster/roles.hpp"
 #include "common/document/members.hpp"
 #include "coordinator/host/restore/stored_journal.hpp"
-#include "coordinator/operations/moved_journal.hpp"
+#include "coordinator/operations/journal/moved_journal.hpp"
 #include "coordinator/platform/hosts/admin_files.hpp"
 #include "coordinator/platform/hosts/stored_state.hpp"
 #include "coordinator/state/file_lock.hpp"

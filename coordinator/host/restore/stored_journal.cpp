@@ -7,9 +7,9 @@
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
 #include "coordinator/host/client/coordinator_client.hpp"
-#include "coordinator/operations/moved_journal.hpp"
-#include "coordinator/operations/operation_json.hpp"
-#include "coordinator/operations/outdated.hpp"
+#include "coordinator/operations/journal/moved_journal.hpp"
+#include "coordinator/operations/journal/operation_json.hpp"
+#include "coordinator/operations/journal/outdated.hpp"
 #include "coordinator/state/file_lock.hpp"
 #include "coordinator/store/sqlite_journal.hpp"
 

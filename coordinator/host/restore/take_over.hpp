@@ -3,7 +3,7 @@
 
 #include "common/cluster/cluster_nodes.hpp"
 #include "coordinator/host/service/host_join.hpp"
-#include "coordinator/plan/generations.hpp"
+#include "coordinator/plan/changes/generations.hpp"
 #include "coordinator/platform/hosts/joined_hosts.hpp"
 #include "coordinator/platform/hosts/machine_files.hpp"
 #include "coordinator/state/backup_file.hpp"

@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 #include <json/value.h>
 #include "common/base/json.hpp"
-#include "coordinator/operations/operation_book.hpp"
+#include "coordinator/operations/journal/operation_book.hpp"
 #include "coordinator/operations/stalls.hpp"
 
 namespace ballast::coordinator {

@@ -14,7 +14,7 @@
 #include "common/base/json_array.hpp"
 #include "common/cluster/desired_state.hpp"
 #include "common/cluster/replication_password.hpp"
-#include "coordinator/operations/moved_journal.hpp"
+#include "coordinator/operations/journal/moved_journal.hpp"
 #include "coordinator/platform/hosts/bundle_generation.hpp"
 #include "coordinator/state/archive_writer.hpp"
 #include "coordinator/state/declarations_file.hpp"

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "common/cluster/cluster_nodes.hpp"
-#include "coordinator/plan/generations.hpp"
+#include "coordinator/plan/changes/generations.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 
 namespace ballast::coordinator {

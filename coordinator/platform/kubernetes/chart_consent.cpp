@@ -9,9 +9,9 @@
 
 #include "common/base/bytes.hpp"
 #include "common/base/text.hpp"
-#include "coordinator/operations/client_check.hpp"
-#include "coordinator/plan/change_gate.hpp"
-#include "coordinator/plan/roll_plan.hpp"
+#include "coordinator/operations/clients/client_check.hpp"
+#include "coordinator/plan/changes/change_gate.hpp"
+#include "coordinator/plan/stops/roll_plan.hpp"
 
 namespace ballast::coordinator {
 namespace {

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "coordinator/operations/operation_book.hpp"
-#include "coordinator/plan/document_change.hpp"
+#include "coordinator/operations/journal/operation_book.hpp"
+#include "coordinator/plan/changes/document_change.hpp"
 
 namespace ballast::coordinator {
 

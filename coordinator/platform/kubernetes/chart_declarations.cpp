@@ -5,7 +5,7 @@
 #include "common/base/text.hpp"
 #include "common/document/protocol_version.hpp"
 #include "common/net/run_here.hpp"
-#include "coordinator/plan/document_change.hpp"
+#include "coordinator/plan/changes/document_change.hpp"
 #include "coordinator/platform/kubernetes/chart_consent.hpp"
 #include "coordinator/platform/kubernetes/config_map_inventories.hpp"
 #include "coordinator/platform/kubernetes/pod_keeper.hpp"

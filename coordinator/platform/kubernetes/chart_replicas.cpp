@@ -8,7 +8,7 @@
 #include "common/document/members.hpp"
 #include "common/document/migration.hpp"
 #include "common/document/pools.hpp"
-#include "coordinator/plan/settled.hpp"
+#include "coordinator/plan/stops/settled.hpp"
 #include "coordinator/platform/kubernetes/cancelled_scaling.hpp"
 
 namespace ballast::coordinator {

@@ -10,10 +10,10 @@
 #include "common/document/members.hpp"
 #include "common/document/pools.hpp"
 #include "common/document/protocol_version.hpp"
-#include "coordinator/operations/client_check.hpp"
-#include "coordinator/plan/document_steps.hpp"
+#include "coordinator/operations/clients/client_check.hpp"
+#include "coordinator/plan/changes/document_steps.hpp"
 #include "coordinator/plan/evidence.hpp"
-#include "coordinator/plan/stray_rules.hpp"
+#include "coordinator/plan/health/stray_rules.hpp"
 #include "coordinator/platform/kubernetes/chart_replicas.hpp"
 
 namespace ballast::coordinator {

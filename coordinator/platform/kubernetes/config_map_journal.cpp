@@ -11,7 +11,7 @@
 #include "common/base/sealed_text.hpp"
 #include "common/base/text.hpp"
 #include "common/net/run_here.hpp"
-#include "coordinator/operations/operation_json.hpp"
+#include "coordinator/operations/journal/operation_json.hpp"
 #include "coordinator/platform/kubernetes/sealed_state.hpp"
 
 namespace ballast::coordinator {

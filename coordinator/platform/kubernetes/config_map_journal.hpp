@@ -5,7 +5,7 @@
 #include <memory>
 #include <string>
 
-#include "coordinator/operations/operation_journal.hpp"
+#include "coordinator/operations/journal/operation_journal.hpp"
 #include "coordinator/platform/kubernetes/kubernetes_api.hpp"
 
 namespace ballast::coordinator {

@@ -10,7 +10,7 @@
 
 #include "common/document/secrets.hpp"
 #include "common/net/run_here.hpp"
-#include "coordinator/operations/operation_json.hpp"
+#include "coordinator/operations/journal/operation_json.hpp"
 #include "coordinator/platform/kubernetes/birth_mark.hpp"
 #include "coordinator/platform/kubernetes/config_map_inventories.hpp"
 #include "coordinator/platform/kubernetes/config_map_journal.hpp"

@@ -2,7 +2,7 @@
 // functions block on the network.
 #pragma once
 
-#include "coordinator/plan/super_users.hpp"
+#include "coordinator/plan/changes/super_users.hpp"
 #include "coordinator/platform/kubernetes/kubernetes_api.hpp"
 
 namespace ballast::coordinator {

@@ -4,7 +4,7 @@
 
 #include "common/document/security_mode.hpp"
 #include "common/net/blocking.hpp"
-#include "coordinator/plan/document_change.hpp"
+#include "coordinator/plan/changes/document_change.hpp"
 #include "coordinator/platform/kubernetes/birth_mark.hpp"
 
 namespace ballast::coordinator {

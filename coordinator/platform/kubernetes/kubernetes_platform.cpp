@@ -19,7 +19,7 @@
 #include "common/net/blocking.hpp"
 #include "common/net/pause.hpp"
 #include "common/net/run_here.hpp"
-#include "coordinator/plan/controller_switch.hpp"
+#include "coordinator/plan/changes/controller_switch.hpp"
 #include "coordinator/platform/kubernetes/broker_racks.hpp"
 #include "coordinator/platform/kubernetes/chart_declarations.hpp"
 #include "coordinator/platform/kubernetes/chart_reader.hpp"

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
+#include "coordinator/plan/changes/migration.hpp"
 #include "coordinator/plan/evidence.hpp"
-#include "coordinator/plan/migration.hpp"
 
 namespace ballast::coordinator {
 namespace {

@@ -10,7 +10,7 @@
 #include "common/base/json.hpp"
 #include "common/net/blocking.hpp"
 #include "common/net/pause.hpp"
-#include "coordinator/operations/moved_journal.hpp"
+#include "coordinator/operations/journal/moved_journal.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 #include "coordinator/state/declarations_file.hpp"
 #include "coordinator/state/directory_migration.hpp"

@@ -13,7 +13,7 @@
 #include "common/kafka/canary_topic_name.hpp"
 #include "coordinator/admin/topics/topic_client.hpp"
 #include "coordinator/plan/evidence.hpp"
-#include "coordinator/plan/rack_coverage.hpp"
+#include "coordinator/plan/placement/rack_coverage.hpp"
 #include "coordinator/platform/hosts/host_nodes.hpp"
 #include "coordinator/reconcile/actions/action.hpp"
 #include "coordinator/reconcile/member_goals.hpp"

@@ -6,7 +6,7 @@
 #include "common/base/json.hpp"
 #include "common/cluster/limits.hpp"
 #include "common/cluster/roles.hpp"
-#include "coordinator/plan/roll_plan.hpp"
+#include "coordinator/plan/stops/roll_plan.hpp"
 #include "coordinator/platform/hosts/joined_hosts.hpp"
 #include "coordinator/reconcile/actions/action.hpp"
 #include "coordinator/reconcile/password_stages.hpp"

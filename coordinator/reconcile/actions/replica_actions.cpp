@@ -11,10 +11,10 @@
 #include "common/kafka/features.hpp"
 #include "coordinator/admin/asked_brokers.hpp"
 #include "coordinator/admin/node_choice.hpp"
-#include "coordinator/operations/send_order.hpp"
+#include "coordinator/operations/runner/send_order.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
-#include "coordinator/plan/node_rule.hpp"
+#include "coordinator/plan/stops/node_rule.hpp"
 #include "coordinator/reconcile/actions/action.hpp"
 #include "coordinator/reconcile/replica_stages.hpp"
 

@@ -8,7 +8,7 @@
 #include "common/base/text.hpp"
 #include "coordinator/admin/certificates/rotation.hpp"
 #include "coordinator/admin/node_choice.hpp"
-#include "coordinator/plan/roll_plan.hpp"
+#include "coordinator/plan/stops/roll_plan.hpp"
 #include "coordinator/platform/hosts/host_nodes.hpp"
 #include "coordinator/reconcile/actions/action.hpp"
 #include "coordinator/reconcile/rotation_stages.hpp"

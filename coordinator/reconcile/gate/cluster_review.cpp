@@ -18,8 +18,8 @@
 #include "coordinator/agents/broker_channel.hpp"
 #include "coordinator/agents/client_software.hpp"
 #include "coordinator/agents/version_facts.hpp"
+#include "coordinator/plan/changes/security_change.hpp"
 #include "coordinator/plan/evidence.hpp"
-#include "coordinator/plan/security_change.hpp"
 
 namespace ballast::coordinator {
 namespace {

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "coordinator/plan/document_change.hpp"
+#include "coordinator/plan/changes/document_change.hpp"
 #include "coordinator/reconcile/gate/gate.hpp"
 
 namespace ballast::coordinator {

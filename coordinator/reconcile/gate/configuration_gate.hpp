@@ -1,8 +1,8 @@
 // Compares a requested cluster configuration with the current one, and checks the change.
 #pragma once
 
-#include "coordinator/plan/document_change.hpp"
-#include "coordinator/plan/stale_revision.hpp"
+#include "coordinator/plan/changes/document_change.hpp"
+#include "coordinator/plan/changes/stale_revision.hpp"
 #include "coordinator/reconcile/gate/gate.hpp"
 
 namespace ballast::coordinator {

@@ -11,8 +11,8 @@
 #include "coordinator/admin/admin_work.hpp"
 #include "coordinator/model/disk_use.hpp"
 #include "coordinator/model/revision.hpp"
-#include "coordinator/operations/operation_runner.hpp"
-#include "coordinator/plan/super_users.hpp"
+#include "coordinator/operations/runner/operation_runner.hpp"
+#include "coordinator/plan/changes/super_users.hpp"
 #include "coordinator/store/records.hpp"
 
 namespace ballast::coordinator {

@@ -9,9 +9,9 @@
 #include "coordinator/inventory/inventory_changes.hpp"
 #include "coordinator/inventory/inventory_json.hpp"
 #include "coordinator/inventory/read_inventory.hpp"
-#include "coordinator/operations/next_document.hpp"
-#include "coordinator/plan/migration.hpp"
-#include "coordinator/plan/roll_plan.hpp"
+#include "coordinator/operations/restarts/next_document.hpp"
+#include "coordinator/plan/changes/migration.hpp"
+#include "coordinator/plan/stops/roll_plan.hpp"
 #include "coordinator/store/kept_inventories.hpp"
 
 namespace ballast::coordinator {

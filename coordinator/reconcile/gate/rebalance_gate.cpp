@@ -6,8 +6,8 @@
 #include "coordinator/admin/declared/folder_store.hpp"
 #include "coordinator/admin/declared/overrides.hpp"
 #include "coordinator/admin/topics/remaining_metadata.hpp"
-#include "coordinator/operations/drained_brokers.hpp"
-#include "coordinator/operations/move_rounds.hpp"
+#include "coordinator/operations/drains/drained_brokers.hpp"
+#include "coordinator/operations/moves/move_rounds.hpp"
 #include "coordinator/reconcile/log_dir_stages.hpp"
 
 namespace ballast::coordinator {

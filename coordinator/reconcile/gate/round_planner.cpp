@@ -2,8 +2,8 @@
 
 #include <utility>
 
-#include "coordinator/operations/move_rounds.hpp"
-#include "coordinator/operations/outdated.hpp"
+#include "coordinator/operations/journal/outdated.hpp"
+#include "coordinator/operations/moves/move_rounds.hpp"
 #include "coordinator/reconcile/gate/rebalance_gate.hpp"
 
 namespace ballast::coordinator {

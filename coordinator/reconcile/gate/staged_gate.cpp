@@ -4,7 +4,7 @@
 #include <json/value.h>
 #include <algorithm>
 #include "common/base/json.hpp"
-#include "coordinator/operations/outdated.hpp"
+#include "coordinator/operations/journal/outdated.hpp"
 #include "coordinator/reconcile/gate/migration_gate.hpp"
 #include "coordinator/reconcile/gate/rebalance_gate.hpp"
 #include "coordinator/reconcile/irreversible.hpp"

@@ -11,8 +11,8 @@
 #include "common/cluster/roles.hpp"
 #include "coordinator/agents/client_software.hpp"
 #include "coordinator/agents/version_facts.hpp"
+#include "coordinator/plan/changes/outdated_clients.hpp"
 #include "coordinator/plan/evidence.hpp"
-#include "coordinator/plan/outdated_clients.hpp"
 
 namespace ballast::coordinator {
 namespace {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "coordinator/plan/version_check.hpp"
+#include "coordinator/plan/changes/version_check.hpp"
 #include "coordinator/reconcile/gate/gate.hpp"
 
 namespace ballast::coordinator {

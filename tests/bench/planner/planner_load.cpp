@@ -12,7 +12,7 @@
 #include <random>
 #include <string>
 
-#include "coordinator/plan/roll_plan.hpp"
+#include "coordinator/plan/stops/roll_plan.hpp"
 
 namespace ballast::coordinator {
 namespace {

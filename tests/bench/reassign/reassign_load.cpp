@@ -11,7 +11,7 @@
 #include <random>
 #include <string>
 
-#include "coordinator/plan/reassignment.hpp"
+#include "coordinator/plan/placement/reassignment.hpp"
 
 namespace ballast::coordinator {
 namespace {

@@ -5,7 +5,7 @@
 
 #include "coordinator/agents/read_schedule.hpp"
 #include "coordinator/operations/advance.hpp"
-#include "coordinator/operations/operation_book.hpp"
+#include "coordinator/operations/journal/operation_book.hpp"
 #include "tests/sim/coordinator/kafka_reassignment.hpp"
 #include "tests/sim/coordinator/throttle_model.hpp"
 #include "tests/unit/plan/clusters.hpp"

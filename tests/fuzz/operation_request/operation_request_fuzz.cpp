@@ -9,9 +9,9 @@
 
 #include "common/base/json.hpp"
 #include "coordinator/api/operation_requests.hpp"
-#include "coordinator/operations/drain_copies.hpp"
-#include "coordinator/operations/draining.hpp"
-#include "coordinator/operations/operation_json.hpp"
+#include "coordinator/operations/drains/drain_copies.hpp"
+#include "coordinator/operations/drains/draining.hpp"
+#include "coordinator/operations/journal/operation_json.hpp"
 #include "tests/unit/plan/clusters.hpp"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {

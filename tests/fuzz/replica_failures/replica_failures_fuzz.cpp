@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "common/base/utf8.hpp"
-#include "coordinator/operations/replica_failures.hpp"
+#include "coordinator/operations/moves/replica_failures.hpp"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     const std::string_view entries(reinterpret_cast<const char*>(data), size);

@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "coordinator/operations/move_limits.hpp"
-#include "coordinator/operations/move_measures.hpp"
-#include "coordinator/operations/send_order.hpp"
+#include "coordinator/operations/moves/move_limits.hpp"
+#include "coordinator/operations/moves/move_measures.hpp"
+#include "coordinator/operations/runner/send_order.hpp"
 
 namespace ballast::sim::rolls {
 

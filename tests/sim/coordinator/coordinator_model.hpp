@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "coordinator/operations/advance.hpp"
-#include "coordinator/operations/operation_book.hpp"
-#include "coordinator/operations/preferred_leaders.hpp"
+#include "coordinator/operations/journal/operation_book.hpp"
+#include "coordinator/operations/leaders/preferred_leaders.hpp"
 #include "tests/sim/agent/random.hpp"
 #include "tests/sim/agent/timeline.hpp"
 #include "tests/sim/coordinator/cluster_model.hpp"

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "coordinator/operations/auto_throttle.hpp"
+#include "coordinator/operations/moves/auto_throttle.hpp"
 #include "tests/sim/agent/random.hpp"
 
 namespace ballast::coordinator::test {

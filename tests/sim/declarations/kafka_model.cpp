@@ -6,8 +6,8 @@
 #include "coordinator/admin/guarded_request.hpp"
 #include "coordinator/guard/acl_checks.hpp"
 #include "coordinator/guard/acl_words.hpp"
-#include "coordinator/plan/change_gate.hpp"
-#include "coordinator/plan/super_users.hpp"
+#include "coordinator/plan/changes/change_gate.hpp"
+#include "coordinator/plan/changes/super_users.hpp"
 #include "coordinator/store/records.hpp"
 
 namespace ballast::sim {

@@ -13,7 +13,7 @@
 #include "coordinator/model/disk_use.hpp"
 #include "coordinator/model/instances.hpp"
 #include "coordinator/operations/advance.hpp"
-#include "coordinator/plan/generations.hpp"
+#include "coordinator/plan/changes/generations.hpp"
 #include "coordinator/reconcile/recovery_plan.hpp"
 #include "coordinator/reconcile/stage.hpp"
 #include "coordinator/upkeep/stray_nodes.hpp"

@@ -8,9 +8,9 @@
 #include <optional>
 #include <string>
 
-#include "coordinator/operations/drain_copies.hpp"
-#include "coordinator/operations/draining.hpp"
-#include "coordinator/plan/document_change.hpp"
+#include "coordinator/operations/drains/drain_copies.hpp"
+#include "coordinator/operations/drains/draining.hpp"
+#include "coordinator/plan/changes/document_change.hpp"
 #include "coordinator/reconcile/stage.hpp"
 #include "coordinator/upkeep/healing.hpp"
 #include "tests/sim/operator/cluster_model.hpp"

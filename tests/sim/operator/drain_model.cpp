@@ -4,8 +4,8 @@
 #include <algorithm>
 
 #include "common/base/bytes.hpp"
-#include "coordinator/operations/operation_json.hpp"
-#include "coordinator/operations/replica_orders.hpp"
+#include "coordinator/operations/journal/operation_json.hpp"
+#include "coordinator/operations/leaders/replica_orders.hpp"
 #include "tests/sim/operator/coordinator_model.hpp"
 
 namespace ballast::sim::operators {

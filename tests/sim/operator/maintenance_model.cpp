@@ -5,8 +5,8 @@
 
 #include "common/agent_api/stop_purpose.hpp"
 #include "common/document/members.hpp"
-#include "coordinator/plan/may_stop.hpp"
-#include "coordinator/plan/verdict.hpp"
+#include "coordinator/plan/health/verdict.hpp"
+#include "coordinator/plan/stops/may_stop.hpp"
 #include "coordinator/reconcile/maintenance_stages.hpp"
 #include "coordinator/reconcile/reconcile.hpp"
 #include "tests/sim/operator/coordinator_model.hpp"

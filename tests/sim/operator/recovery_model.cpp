@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "common/document/members.hpp"
-#include "coordinator/plan/lost_majority.hpp"
+#include "coordinator/plan/health/lost_majority.hpp"
 #include "coordinator/reconcile/reconcile.hpp"
 #include "coordinator/reconcile/recovery_stages.hpp"
 #include "tests/sim/operator/coordinator_model.hpp"

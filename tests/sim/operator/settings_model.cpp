@@ -3,8 +3,8 @@
 #include <utility>
 
 #include "coordinator/agents/setting_rules.hpp"
-#include "coordinator/operations/new_settings.hpp"
-#include "coordinator/plan/settings_trial.hpp"
+#include "coordinator/operations/settings/new_settings.hpp"
+#include "coordinator/plan/changes/settings_trial.hpp"
 #include "coordinator/upkeep/settings_repair.hpp"
 #include "tests/sim/operator/coordinator_model.hpp"
 

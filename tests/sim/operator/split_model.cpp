@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "common/document/members.hpp"
-#include "coordinator/plan/migration.hpp"
+#include "coordinator/plan/changes/migration.hpp"
 #include "coordinator/reconcile/split_stages.hpp"
 #include "tests/sim/operator/cluster_model.hpp"
 

@@ -3,8 +3,8 @@
 #include <json/value.h>
 
 #include "common/base/json.hpp"
-#include "coordinator/operations/next_document.hpp"
-#include "coordinator/operations/operation_json.hpp"
+#include "coordinator/operations/journal/operation_json.hpp"
+#include "coordinator/operations/restarts/next_document.hpp"
 #include "tests/sim/quorum/quorum_model.hpp"
 
 namespace ballast::sim::quorum {

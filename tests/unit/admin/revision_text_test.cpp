@@ -1,4 +1,4 @@
-#include "coordinator/plan/revision_text.hpp"
+#include "coordinator/plan/changes/revision_text.hpp"
 
 #include <gtest/gtest.h>
 

@@ -7,7 +7,7 @@
 #include "coordinator/host/restore/restore.hpp"
 #include "coordinator/host/restore/snapshot.hpp"
 #include "coordinator/host/restore/stored_journal.hpp"
-#include "coordinator/operations/moved_journal.hpp"
+#include "coordinator/operations/journal/moved_journal.hpp"
 #include "coordinator/pki/authorities.hpp"
 #include "coordinator/pki/certificates.hpp"
 #include "coordinator/state/file_lock.hpp"

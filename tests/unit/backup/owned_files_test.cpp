@@ -5,7 +5,7 @@
 
 #include "common/base/json.hpp"
 #include "coordinator/host/install/bundle_secrets.hpp"
-#include "coordinator/operations/moved_journal.hpp"
+#include "coordinator/operations/journal/moved_journal.hpp"
 #include "coordinator/pki/authorities.hpp"
 #include "coordinator/pki/certificates.hpp"
 #include "coordinator/platform/local/local_platform.hpp"

@@ -3,8 +3,8 @@
 #include <gmock/gmock.h>
 #include <json/json.h>
 
-#include "coordinator/plan/partition_counts.hpp"
-#include "coordinator/plan/verdict.hpp"
+#include "coordinator/plan/health/partition_counts.hpp"
+#include "coordinator/plan/health/verdict.hpp"
 #include "tests/unit/coordinator_api/api_fixture.hpp"
 
 namespace ballast::coordinator::test {

@@ -5,7 +5,7 @@
 #include "common/base/version.hpp"
 #include "common/cluster/version_floor.hpp"
 #include "common/http/envelope.hpp"
-#include "coordinator/operations/outdated.hpp"
+#include "coordinator/operations/journal/outdated.hpp"
 #include "tests/unit/coordinator_api/api_fixture.hpp"
 
 namespace ballast::coordinator::test {

@@ -6,7 +6,7 @@
 #include <set>
 
 #include "coordinator/cli/up/stopper.hpp"
-#include "coordinator/plan/departures.hpp"
+#include "coordinator/plan/stops/departures.hpp"
 #include "coordinator/platform/local/node_layout.hpp"
 #include "tests/unit/plan/clusters.hpp"
 

@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <cstdlib>
 #include "common/base/files.hpp"
-#include "coordinator/plan/verdict.hpp"
+#include "coordinator/plan/health/verdict.hpp"
 #include "tests/unit/plan/clusters.hpp"
 
 namespace ballast::coordinator::test {

@@ -4,7 +4,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 #include <csignal>
-#include "coordinator/operations/operation_book.hpp"
+#include "coordinator/operations/journal/operation_book.hpp"
 #include "coordinator/platform/attached/attachment.hpp"
 #include "coordinator/platform/attached/broker_restart.hpp"
 #include "coordinator/platform/attached/command_processes.hpp"

@@ -4,8 +4,8 @@
 #include <array>
 
 #include "common/base/json.hpp"
+#include "coordinator/operations/journal/operation_json.hpp"
 #include "coordinator/operations/kinds.hpp"
-#include "coordinator/operations/operation_json.hpp"
 #include "coordinator/reconcile/reconcile.hpp"
 #include "tests/unit/golden/golden_file.hpp"
 

@@ -1,8 +1,8 @@
-#include "coordinator/plan/version_check.hpp"
+#include "coordinator/plan/changes/version_check.hpp"
 
 #include <gmock/gmock.h>
 
-#include "coordinator/plan/upgrade_notes.hpp"
+#include "coordinator/plan/changes/upgrade_notes.hpp"
 
 namespace ballast::coordinator {
 namespace {

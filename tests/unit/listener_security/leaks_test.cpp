@@ -1,7 +1,7 @@
 #include <gmock/gmock.h>
 
 #include "common/document/security_review.hpp"
-#include "coordinator/plan/document_change.hpp"
+#include "coordinator/plan/changes/document_change.hpp"
 #include "tests/unit/listener_security/configurations.hpp"
 
 namespace ballast::test::listener_security {

@@ -3,7 +3,7 @@
 
 #include "common/agent_api/symptoms.hpp"
 #include "common/document/listeners.hpp"
-#include "coordinator/plan/document_change.hpp"
+#include "coordinator/plan/changes/document_change.hpp"
 #include "tests/unit/listener_security/configurations.hpp"
 
 namespace ballast::test::listener_security {

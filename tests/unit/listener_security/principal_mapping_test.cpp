@@ -2,7 +2,7 @@
 
 #include "agent/config/listener_security.hpp"
 #include "common/document/principals.hpp"
-#include "coordinator/plan/security_change.hpp"
+#include "coordinator/plan/changes/security_change.hpp"
 #include "tests/unit/listener_security/configurations.hpp"
 
 namespace ballast::test::listener_security {

@@ -2,7 +2,7 @@
 
 #include <vector>
 
-#include "coordinator/plan/security_change.hpp"
+#include "coordinator/plan/changes/security_change.hpp"
 
 namespace ballast::test::listener_security {
 namespace {

@@ -1,4 +1,4 @@
-#include "coordinator/operations/auto_throttle.hpp"
+#include "coordinator/operations/moves/auto_throttle.hpp"
 
 #include <gtest/gtest.h>
 

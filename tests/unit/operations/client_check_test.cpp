@@ -1,5 +1,5 @@
 // Changes that make client requests fail, on a simulated cluster whose agents read every 5 s.
-#include "coordinator/operations/client_check.hpp"
+#include "coordinator/operations/clients/client_check.hpp"
 
 #include <json/value.h>
 
@@ -7,8 +7,8 @@
 
 #include "common/agent_api/symptoms.hpp"
 #include "common/base/json.hpp"
-#include "coordinator/operations/operation_json.hpp"
-#include "coordinator/plan/client_errors.hpp"
+#include "coordinator/operations/journal/operation_json.hpp"
+#include "coordinator/plan/health/client_errors.hpp"
 #include "tests/unit/operations/roll_fixture.hpp"
 
 namespace ballast::coordinator::test {

@@ -1,8 +1,8 @@
 // Drains beside other operations, against refusals, and on the nodes.
 #include "common/base/bytes.hpp"
-#include "coordinator/operations/drain_copies.hpp"
+#include "coordinator/operations/drains/drain_copies.hpp"
+#include "coordinator/operations/drains/original_orders.hpp"
 #include "coordinator/operations/kinds.hpp"
-#include "coordinator/operations/original_orders.hpp"
 #include "tests/unit/operations/handover_cluster.hpp"
 
 namespace ballast::coordinator::test {

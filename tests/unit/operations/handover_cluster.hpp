@@ -3,11 +3,11 @@
 #include <gmock/gmock.h>
 #include <json/value.h>
 #include "common/base/json.hpp"
-#include "coordinator/operations/draining.hpp"
-#include "coordinator/operations/handover.hpp"
-#include "coordinator/operations/operation_book.hpp"
-#include "coordinator/operations/operation_json.hpp"
-#include "coordinator/operations/replica_orders.hpp"
+#include "coordinator/operations/drains/draining.hpp"
+#include "coordinator/operations/journal/operation_book.hpp"
+#include "coordinator/operations/journal/operation_json.hpp"
+#include "coordinator/operations/leaders/handover.hpp"
+#include "coordinator/operations/leaders/replica_orders.hpp"
 #include "tests/unit/plan/clusters.hpp"
 
 namespace ballast::coordinator::test {

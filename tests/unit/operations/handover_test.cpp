@@ -2,8 +2,8 @@
 #include <random>
 #include "common/agent_api/symptoms.hpp"
 #include "common/kafka/canary_topic_name.hpp"
-#include "coordinator/operations/leaders_return.hpp"
-#include "coordinator/plan/settled.hpp"
+#include "coordinator/operations/leaders/leaders_return.hpp"
+#include "coordinator/plan/stops/settled.hpp"
 #include "tests/unit/base/seed_count.hpp"
 #include "tests/unit/operations/handover_cluster.hpp"
 

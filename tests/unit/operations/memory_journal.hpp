@@ -7,7 +7,7 @@
 #include <mutex>
 #include <thread>
 
-#include "coordinator/operations/operation_journal.hpp"
+#include "coordinator/operations/journal/operation_journal.hpp"
 
 namespace ballast::coordinator::test {
 

@@ -1,5 +1,5 @@
 // A rebalance in rounds is done only when its last round is.
-#include "coordinator/operations/move_rounds.hpp"
+#include "coordinator/operations/moves/move_rounds.hpp"
 
 #include <gmock/gmock.h>
 #include <json/value.h>

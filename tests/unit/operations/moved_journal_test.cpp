@@ -1,4 +1,4 @@
-#include "coordinator/operations/moved_journal.hpp"
+#include "coordinator/operations/journal/moved_journal.hpp"
 
 #include <gmock/gmock.h>
 #include <json/value.h>

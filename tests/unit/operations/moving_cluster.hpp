@@ -9,10 +9,10 @@
 
 #include "common/base/json.hpp"
 #include "common/base/units.hpp"
-#include "coordinator/operations/move_limits.hpp"
-#include "coordinator/operations/move_measures.hpp"
-#include "coordinator/operations/operation_book.hpp"
-#include "coordinator/operations/operation_json.hpp"
+#include "coordinator/operations/journal/operation_book.hpp"
+#include "coordinator/operations/journal/operation_json.hpp"
+#include "coordinator/operations/moves/move_limits.hpp"
+#include "coordinator/operations/moves/move_measures.hpp"
 #include "tests/sim/coordinator/kafka_reassignment.hpp"
 #include "tests/unit/plan/clusters.hpp"
 

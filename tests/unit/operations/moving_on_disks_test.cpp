@@ -1,15 +1,15 @@
 // Replicas between the directories of two brokers that obey: never without a limit, and none is
 // left behind.
-#include "coordinator/operations/moving_on_disks.hpp"
+#include "coordinator/operations/moves/moving_on_disks.hpp"
 
 #include <gmock/gmock.h>
 #include <json/value.h>
 
 #include "common/base/json.hpp"
-#include "coordinator/operations/move_limits.hpp"
-#include "coordinator/operations/move_measures.hpp"
-#include "coordinator/operations/operation_book.hpp"
-#include "coordinator/operations/operation_json.hpp"
+#include "coordinator/operations/journal/operation_book.hpp"
+#include "coordinator/operations/journal/operation_json.hpp"
+#include "coordinator/operations/moves/move_limits.hpp"
+#include "coordinator/operations/moves/move_measures.hpp"
 #include "tests/unit/plan/clusters.hpp"
 
 namespace ballast::coordinator::test {

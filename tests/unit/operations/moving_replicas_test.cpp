@@ -1,15 +1,15 @@
 // Replicas on their way, in a cluster that obeys: a few at a time, never without a limit, and no
 // limit is left behind, whoever dies on the way.
-#include "coordinator/operations/moving_replicas.hpp"
+#include "coordinator/operations/moves/moving_replicas.hpp"
 
 #include <gmock/gmock.h>
 #include <json/value.h>
 
 #include "common/base/json.hpp"
 #include "common/base/units.hpp"
-#include "coordinator/operations/move_survey.hpp"
-#include "coordinator/plan/evictions.hpp"
-#include "coordinator/plan/verdict.hpp"
+#include "coordinator/operations/moves/move_survey.hpp"
+#include "coordinator/plan/health/verdict.hpp"
+#include "coordinator/plan/stops/evictions.hpp"
 #include "tests/unit/operations/moving_cluster.hpp"
 
 namespace ballast::coordinator::test {

@@ -1,10 +1,10 @@
 // Settings that brokers take while they run.
-#include "coordinator/operations/new_settings.hpp"
+#include "coordinator/operations/settings/new_settings.hpp"
 
 #include <json/value.h>
 
 #include "common/base/json.hpp"
-#include "coordinator/operations/operation_json.hpp"
+#include "coordinator/operations/journal/operation_json.hpp"
 #include "tests/unit/operations/roll_fixture.hpp"
 
 namespace ballast::coordinator::test {

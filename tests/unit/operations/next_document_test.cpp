@@ -1,10 +1,10 @@
 // What cannot change at once: one operation, several documents.
-#include "coordinator/operations/next_document.hpp"
+#include "coordinator/operations/restarts/next_document.hpp"
 
 #include <json/value.h>
 
 #include "common/base/json.hpp"
-#include "coordinator/operations/operation_json.hpp"
+#include "coordinator/operations/journal/operation_json.hpp"
 #include "tests/unit/operations/roll_fixture.hpp"
 
 namespace ballast::coordinator::test {

@@ -1,10 +1,10 @@
-#include "coordinator/operations/operation_book.hpp"
+#include "coordinator/operations/journal/operation_book.hpp"
 
 #include <gmock/gmock.h>
 #include <json/value.h>
 
 #include "common/base/json.hpp"
-#include "coordinator/operations/operation_json.hpp"
+#include "coordinator/operations/journal/operation_json.hpp"
 #include "tests/unit/plan/clusters.hpp"
 
 namespace ballast::coordinator::test {

@@ -1,4 +1,4 @@
-#include "coordinator/operations/operation_runner.hpp"
+#include "coordinator/operations/runner/operation_runner.hpp"
 
 #include <gmock/gmock.h>
 
@@ -8,8 +8,8 @@
 #include <boost/asio/detached.hpp>
 #include <boost/asio/io_context.hpp>
 
-#include "coordinator/operations/next_document.hpp"
-#include "coordinator/operations/outdated.hpp"
+#include "coordinator/operations/journal/outdated.hpp"
+#include "coordinator/operations/restarts/next_document.hpp"
 #include "tests/unit/operations/memory_journal.hpp"
 #include "tests/unit/operations/small_cluster.hpp"
 

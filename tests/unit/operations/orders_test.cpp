@@ -4,7 +4,7 @@
 #include <string>
 
 #include "agent/node/command.hpp"
-#include "coordinator/operations/send_order.hpp"
+#include "coordinator/operations/runner/send_order.hpp"
 
 namespace ballast::coordinator {
 namespace {

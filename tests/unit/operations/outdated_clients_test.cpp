@@ -1,5 +1,5 @@
 // From a broker's MBeans to the clients that Kafka 4 would cut off.
-#include "coordinator/plan/outdated_clients.hpp"
+#include "coordinator/plan/changes/outdated_clients.hpp"
 
 #include <fmt/format.h>
 #include <gmock/gmock.h>

@@ -1,4 +1,4 @@
-#include "coordinator/operations/preferred_leaders.hpp"
+#include "coordinator/operations/leaders/preferred_leaders.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -4,7 +4,7 @@
 #include <gmock/gmock.h>
 
 #include "coordinator/operations/advance.hpp"
-#include "coordinator/operations/operation_book.hpp"
+#include "coordinator/operations/journal/operation_book.hpp"
 #include "tests/unit/operations/small_cluster.hpp"
 
 namespace ballast::coordinator::test {

@@ -5,7 +5,7 @@
 #include <filesystem>
 
 #include "common/base/files.hpp"
-#include "coordinator/operations/operation_book.hpp"
+#include "coordinator/operations/journal/operation_book.hpp"
 #include "tests/unit/plan/clusters.hpp"
 
 namespace ballast::coordinator::test {

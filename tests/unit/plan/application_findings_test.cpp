@@ -1,9 +1,9 @@
 // What health says about applications, a starved node and a quorum without a network.
 #include <gmock/gmock.h>
 
-#include "coordinator/plan/causes.hpp"
-#include "coordinator/plan/lost_majority.hpp"
-#include "coordinator/plan/verdict.hpp"
+#include "coordinator/plan/health/causes.hpp"
+#include "coordinator/plan/health/lost_majority.hpp"
+#include "coordinator/plan/health/verdict.hpp"
 #include "tests/unit/plan/sick_nodes.hpp"
 
 namespace ballast::coordinator::test {

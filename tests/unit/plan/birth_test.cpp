@@ -1,4 +1,4 @@
-#include "coordinator/plan/birth.hpp"
+#include "coordinator/plan/changes/birth.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

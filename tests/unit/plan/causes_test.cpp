@@ -1,9 +1,9 @@
-#include "coordinator/plan/causes.hpp"
+#include "coordinator/plan/health/causes.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "coordinator/plan/verdict.hpp"
+#include "coordinator/plan/health/verdict.hpp"
 #include "tests/unit/plan/clusters.hpp"
 
 namespace ballast::coordinator {

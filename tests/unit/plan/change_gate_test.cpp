@@ -1,5 +1,5 @@
-#include "coordinator/plan/change_gate.hpp"
-#include "coordinator/plan/super_users.hpp"
+#include "coordinator/plan/changes/change_gate.hpp"
+#include "coordinator/plan/changes/super_users.hpp"
 
 #include <gmock/gmock.h>
 

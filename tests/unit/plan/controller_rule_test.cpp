@@ -1,4 +1,4 @@
-#include "coordinator/plan/controller_rule.hpp"
+#include "coordinator/plan/stops/controller_rule.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "coordinator/plan/controller_switch.hpp"
+#include "coordinator/plan/changes/controller_switch.hpp"
 
 #include <gmock/gmock.h>
 
@@ -10,8 +10,8 @@
 #include "common/document/brokers_listeners.hpp"
 #include "common/document/controller_listeners.hpp"
 #include "common/document/listener_pairs.hpp"
-#include "coordinator/plan/document_change.hpp"
-#include "coordinator/plan/document_steps.hpp"
+#include "coordinator/plan/changes/document_change.hpp"
+#include "coordinator/plan/changes/document_steps.hpp"
 #include "tests/unit/plan/clusters.hpp"
 
 namespace ballast::coordinator {

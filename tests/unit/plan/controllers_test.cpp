@@ -3,9 +3,9 @@
 #include <gtest/gtest.h>
 
 #include "coordinator/plan/ensemble.hpp"
-#include "coordinator/plan/may_stop.hpp"
-#include "coordinator/plan/roll_plan.hpp"
-#include "coordinator/plan/verdict.hpp"
+#include "coordinator/plan/health/verdict.hpp"
+#include "coordinator/plan/stops/may_stop.hpp"
+#include "coordinator/plan/stops/roll_plan.hpp"
 #include "tests/unit/plan/clusters.hpp"
 
 namespace ballast::coordinator {

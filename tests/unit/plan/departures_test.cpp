@@ -1,4 +1,4 @@
-#include "coordinator/plan/departures.hpp"
+#include "coordinator/plan/stops/departures.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "coordinator/plan/disk_findings.hpp"
+#include "coordinator/plan/health/disk_findings.hpp"
 
 #include <gmock/gmock.h>
 

@@ -1,4 +1,4 @@
-#include "coordinator/plan/disk_level.hpp"
+#include "coordinator/plan/placement/disk_level.hpp"
 
 #include <gmock/gmock.h>
 

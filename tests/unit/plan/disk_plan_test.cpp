@@ -1,4 +1,4 @@
-#include "coordinator/plan/disk_plan.hpp"
+#include "coordinator/plan/placement/disk_plan.hpp"
 
 #include <gmock/gmock.h>
 

@@ -1,4 +1,4 @@
-#include "coordinator/plan/document_change.hpp"
+#include "coordinator/plan/changes/document_change.hpp"
 
 #include <gmock/gmock.h>
 

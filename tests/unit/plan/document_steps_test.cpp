@@ -1,4 +1,4 @@
-#include "coordinator/plan/document_steps.hpp"
+#include "coordinator/plan/changes/document_steps.hpp"
 
 #include <gmock/gmock.h>
 

@@ -54,11 +54,12 @@ std::set<std::string> reported_health_codes() {
     std::set<std::string> codes;
     const std::filesystem::path rules = "coordinator/plan";
     for (const auto* file :
-         {"controller_rule.cpp", "disk_findings.cpp", "ensemble.cpp", "evenness.cpp",
-          "evidence.cpp", "may_stop.cpp", "node_rule.cpp", "node_rule.hpp", "planned_restarts.cpp",
-          "rack_coverage.cpp", "revocation_proofs.cpp", "roll_plan.cpp", "server_rule.cpp",
-          "stray_rules.hpp", "verdict.cpp", "node_findings.cpp", "slow_brokers.cpp",
-          "slow_brokers.hpp"}) {
+         {"stops/controller_rule.cpp", "health/disk_findings.cpp", "ensemble.cpp",
+          "health/evenness.cpp", "evidence.cpp", "stops/may_stop.cpp", "stops/node_rule.cpp",
+          "stops/node_rule.hpp", "health/planned_restarts.cpp", "placement/rack_coverage.cpp",
+          "health/revocation_proofs.cpp", "stops/roll_plan.cpp", "stops/server_rule.cpp",
+          "health/stray_rules.hpp", "health/verdict.cpp", "health/node_findings.cpp",
+          "health/slow_brokers.cpp", "health/slow_brokers.hpp"}) {
         collect_health_codes(rules / file, CodeLiterals::all, codes);
     }
     // These add findings, and also contain error codes that `health` never reports.

@@ -1,4 +1,4 @@
-#include "coordinator/plan/evenness.hpp"
+#include "coordinator/plan/health/evenness.hpp"
 
 #include <gmock/gmock.h>
 

@@ -1,8 +1,8 @@
-#include "coordinator/plan/evictions.hpp"
+#include "coordinator/plan/stops/evictions.hpp"
 
 #include <gmock/gmock.h>
 
-#include "coordinator/plan/departures.hpp"
+#include "coordinator/plan/stops/departures.hpp"
 #include "tests/unit/plan/clusters.hpp"
 
 namespace ballast::coordinator {

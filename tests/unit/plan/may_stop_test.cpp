@@ -1,9 +1,9 @@
-#include "coordinator/plan/may_stop.hpp"
+#include "coordinator/plan/stops/may_stop.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "coordinator/plan/roll_plan.hpp"
+#include "coordinator/plan/stops/roll_plan.hpp"
 #include "tests/unit/plan/clusters.hpp"
 
 namespace ballast::coordinator {

@@ -1,13 +1,13 @@
-#include "coordinator/plan/migration.hpp"
+#include "coordinator/plan/changes/migration.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "coordinator/plan/birth.hpp"
-#include "coordinator/plan/departures.hpp"
-#include "coordinator/plan/document_change.hpp"
-#include "coordinator/plan/may_stop.hpp"
-#include "coordinator/plan/upgrade_notes.hpp"
+#include "coordinator/plan/changes/birth.hpp"
+#include "coordinator/plan/changes/document_change.hpp"
+#include "coordinator/plan/changes/upgrade_notes.hpp"
+#include "coordinator/plan/stops/departures.hpp"
+#include "coordinator/plan/stops/may_stop.hpp"
 #include "tests/unit/plan/clusters.hpp"
 
 namespace ballast::coordinator {

@@ -3,10 +3,10 @@
 
 #include <gmock/gmock.h>
 
-#include "coordinator/plan/may_stop.hpp"
-#include "coordinator/plan/roll_plan.hpp"
-#include "coordinator/plan/settled.hpp"
-#include "coordinator/plan/verdict.hpp"
+#include "coordinator/plan/health/verdict.hpp"
+#include "coordinator/plan/stops/may_stop.hpp"
+#include "coordinator/plan/stops/roll_plan.hpp"
+#include "coordinator/plan/stops/settled.hpp"
 #include "tests/unit/plan/clusters.hpp"
 
 namespace ballast::coordinator {

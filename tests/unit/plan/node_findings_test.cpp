@@ -1,9 +1,9 @@
 // What health makes of the symptoms and warnings of nodes.
 #include <gmock/gmock.h>
 
-#include "coordinator/plan/causes.hpp"
-#include "coordinator/plan/may_stop.hpp"
-#include "coordinator/plan/verdict.hpp"
+#include "coordinator/plan/health/causes.hpp"
+#include "coordinator/plan/health/verdict.hpp"
+#include "coordinator/plan/stops/may_stop.hpp"
 #include "tests/unit/plan/sick_nodes.hpp"
 
 namespace ballast::coordinator::test {

@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <set>
 
-#include "coordinator/plan/may_stop.hpp"
-#include "coordinator/plan/roll_plan.hpp"
+#include "coordinator/plan/stops/may_stop.hpp"
+#include "coordinator/plan/stops/roll_plan.hpp"
 #include "tests/unit/plan/clusters.hpp"
 
 namespace ballast::coordinator {

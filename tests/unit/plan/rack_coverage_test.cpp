@@ -1,4 +1,4 @@
-#include "coordinator/plan/rack_coverage.hpp"
+#include "coordinator/plan/placement/rack_coverage.hpp"
 
 #include <gmock/gmock.h>
 

@@ -1,4 +1,4 @@
-#include "coordinator/plan/rack_failure.hpp"
+#include "coordinator/plan/health/rack_failure.hpp"
 
 #include <gmock/gmock.h>
 

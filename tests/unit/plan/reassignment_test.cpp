@@ -1,4 +1,4 @@
-#include "coordinator/plan/reassignment.hpp"
+#include "coordinator/plan/placement/reassignment.hpp"
 
 #include <gmock/gmock.h>
 

@@ -1,4 +1,4 @@
-#include "coordinator/plan/rebalance_plan.hpp"
+#include "coordinator/plan/placement/rebalance_plan.hpp"
 
 #include <gmock/gmock.h>
 

@@ -1,12 +1,12 @@
 // What `node stop` and `node restart` may do without a consent, and the advice that follows.
-#include "coordinator/plan/requested_stop.hpp"
+#include "coordinator/plan/stops/requested_stop.hpp"
 
 #include <gmock/gmock.h>
 
-#include "coordinator/plan/departures.hpp"
-#include "coordinator/plan/evictions.hpp"
-#include "coordinator/plan/failing_nodes.hpp"
-#include "coordinator/plan/verdict.hpp"
+#include "coordinator/plan/health/failing_nodes.hpp"
+#include "coordinator/plan/health/verdict.hpp"
+#include "coordinator/plan/stops/departures.hpp"
+#include "coordinator/plan/stops/evictions.hpp"
 #include "tests/unit/plan/sick_nodes.hpp"
 
 namespace ballast::coordinator::test {

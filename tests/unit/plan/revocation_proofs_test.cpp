@@ -1,4 +1,4 @@
-#include "coordinator/plan/revocation_proofs.hpp"
+#include "coordinator/plan/health/revocation_proofs.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "coordinator/plan/roll_plan.hpp"
+#include "coordinator/plan/stops/roll_plan.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

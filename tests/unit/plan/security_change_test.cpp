@@ -1,10 +1,10 @@
-#include "coordinator/plan/security_change.hpp"
+#include "coordinator/plan/changes/security_change.hpp"
 
 #include <gmock/gmock.h>
 
 #include "common/document/security_mode.hpp"
-#include "coordinator/plan/change_gate.hpp"
-#include "coordinator/plan/document_steps.hpp"
+#include "coordinator/plan/changes/change_gate.hpp"
+#include "coordinator/plan/changes/document_steps.hpp"
 
 namespace ballast::coordinator {
 namespace {

@@ -1,4 +1,4 @@
-#include "coordinator/plan/stale_revision.hpp"
+#include "coordinator/plan/changes/stale_revision.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -2,7 +2,7 @@
 #include <gmock/gmock.h>
 #include <numeric>
 #include <random>
-#include "coordinator/plan/rebalance_plan.hpp"
+#include "coordinator/plan/placement/rebalance_plan.hpp"
 #include "tests/unit/base/seed_count.hpp"
 #include "tests/unit/plan/clusters.hpp"
 

@@ -1,10 +1,10 @@
-#include "coordinator/plan/verdict.hpp"
-#include "coordinator/plan/partition_counts.hpp"
+#include "coordinator/plan/health/verdict.hpp"
+#include "coordinator/plan/health/partition_counts.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "coordinator/plan/causes.hpp"
+#include "coordinator/plan/health/causes.hpp"
 #include "tests/unit/plan/clusters.hpp"
 
 namespace ballast::coordinator {

@@ -9,7 +9,7 @@
 #include <boost/asio/use_future.hpp>
 #include <deque>
 #include "common/base/text.hpp"
-#include "coordinator/plan/stray_rules.hpp"
+#include "coordinator/plan/health/stray_rules.hpp"
 #include "coordinator/platform/kubernetes/chart_declarations.hpp"
 #include "tests/unit/plan/clusters.hpp"
 

@@ -2,9 +2,9 @@
 
 #include <gmock/gmock.h>
 
-#include "coordinator/plan/evictions.hpp"
-#include "coordinator/plan/lost_majority.hpp"
-#include "coordinator/plan/verdict.hpp"
+#include "coordinator/plan/health/lost_majority.hpp"
+#include "coordinator/plan/health/verdict.hpp"
+#include "coordinator/plan/stops/evictions.hpp"
 #include "coordinator/reconcile/member_goals.hpp"
 
 namespace ballast::coordinator {

@@ -1,9 +1,9 @@
 // Every cancel ends and says what remains, and an operation without progress is reported.
 #include <gmock/gmock.h>
 
-#include "coordinator/operations/replica_failures.hpp"
+#include "coordinator/operations/moves/replica_failures.hpp"
 #include "coordinator/operations/stalls.hpp"
-#include "coordinator/plan/verdict.hpp"
+#include "coordinator/plan/health/verdict.hpp"
 #include "tests/unit/operations/moving_cluster.hpp"
 
 namespace ballast::coordinator::test::moving {

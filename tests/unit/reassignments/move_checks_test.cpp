@@ -1,11 +1,11 @@
-#include "coordinator/plan/move_checks.hpp"
+#include "coordinator/plan/placement/move_checks.hpp"
 
 #include <gmock/gmock.h>
 #include <json/value.h>
 
 #include "common/base/json.hpp"
-#include "coordinator/operations/moves.hpp"
-#include "coordinator/plan/rebalance_plan.hpp"
+#include "coordinator/operations/moves/moves.hpp"
+#include "coordinator/plan/placement/rebalance_plan.hpp"
 #include "tests/unit/plan/clusters.hpp"
 
 namespace ballast::coordinator::test {

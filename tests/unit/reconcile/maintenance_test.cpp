@@ -1,6 +1,6 @@
 #include <gmock/gmock.h>
 
-#include "coordinator/plan/verdict.hpp"
+#include "coordinator/plan/health/verdict.hpp"
 #include "coordinator/reconcile/maintenance_stages.hpp"
 #include "coordinator/reconcile/reconcile.hpp"
 #include "tests/unit/plan/clusters.hpp"

@@ -1,8 +1,8 @@
 #include <gmock/gmock.h>
 
 #include "common/document/members.hpp"
-#include "coordinator/plan/document_change.hpp"
-#include "coordinator/plan/migration.hpp"
+#include "coordinator/plan/changes/document_change.hpp"
+#include "coordinator/plan/changes/migration.hpp"
 #include "coordinator/reconcile/member_goals.hpp"
 #include "coordinator/reconcile/member_stages.hpp"
 #include "coordinator/reconcile/split_stages.hpp"

@@ -10,7 +10,7 @@
 #include "common/base/json.hpp"
 #include "coordinator/admin/declared/folder_store.hpp"
 #include "coordinator/host/restore/restore.hpp"
-#include "coordinator/operations/operation_json.hpp"
+#include "coordinator/operations/journal/operation_json.hpp"
 #include "coordinator/platform/local/local_platform.hpp"
 #include "coordinator/state/backup_file.hpp"
 #include "coordinator/state/declarations_file.hpp"

@@ -2,7 +2,7 @@
 #include <gtest/gtest.h>
 #include "common/base/files.hpp"
 #include "coordinator/admin/tokens/named_tokens.hpp"
-#include "coordinator/operations/draining.hpp"
+#include "coordinator/operations/drains/draining.hpp"
 #include "coordinator/platform/attached/attachment.hpp"
 #include "coordinator/platform/attached/broker_restart.hpp"
 #include "coordinator/store/sqlite_journal.hpp"

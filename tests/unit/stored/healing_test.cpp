@@ -7,7 +7,7 @@
 #include "agent/node/journal.hpp"
 #include "agent/node/next_document.hpp"
 #include "coordinator/admin/tokens/named_tokens.hpp"
-#include "coordinator/operations/draining.hpp"
+#include "coordinator/operations/drains/draining.hpp"
 #include "coordinator/platform/hosts/stored_state.hpp"
 #include "coordinator/state/backup_file.hpp"
 #include "coordinator/state/declarations_file.hpp"

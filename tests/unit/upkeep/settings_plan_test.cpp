@@ -6,9 +6,9 @@
 #include <map>
 
 #include "coordinator/agents/setting_rules.hpp"
-#include "coordinator/operations/new_settings.hpp"
-#include "coordinator/operations/operation_book.hpp"
-#include "coordinator/plan/document_change.hpp"
+#include "coordinator/operations/journal/operation_book.hpp"
+#include "coordinator/operations/settings/new_settings.hpp"
+#include "coordinator/plan/changes/document_change.hpp"
 #include "coordinator/store/kept_inventories.hpp"
 #include "tests/unit/plan/clusters.hpp"
 

@@ -4,7 +4,7 @@
 #include <gmock/gmock.h>
 
 #include "common/base/units.hpp"
-#include "coordinator/plan/settings_trial.hpp"
+#include "coordinator/plan/changes/settings_trial.hpp"
 #include "tests/unit/plan/clusters.hpp"
 
 namespace ballast::coordinator {

@@ -4,7 +4,7 @@
 #include <gmock/gmock.h>
 
 #include "coordinator/model/catch_up.hpp"
-#include "coordinator/plan/slow_brokers.hpp"
+#include "coordinator/plan/health/slow_brokers.hpp"
 #include "tests/unit/plan/sick_nodes.hpp"
 
 namespace ballast::coordinator::test {

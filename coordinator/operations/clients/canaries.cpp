@@ -1,0 +1,144 @@
+#include "coordinator/operations/clients/canaries.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+#include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/stops/settled.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+constexpr std::chrono::seconds kAgain{10};
+constexpr std::chrono::seconds kStart{10};        // canaries hold up nothing for longer
+constexpr std::chrono::seconds kCalm{4};          // between two batches, at most
+constexpr std::chrono::seconds kLearns{120};      // what clients wait without any restart
+constexpr std::chrono::seconds kLearnsFirst{20};  // Before the first stop, no stall is ours.
+
+bool has_begun(const Operation& operation) {
+    return std::ranges::any_of(operation.nodes,
+                               [](const auto& node) { return node.began.has_value(); });
+}
+
+// Serving ones of whose clients nothing is known. A lone broker has no canary.
+std::vector<const NodeView*> brokers_without_canary(const ClusterView& view) {
+    std::vector<const NodeView*> found;
+    if (std::ranges::count(view.nodes, Role::kafka, &NodeView::role) < 2) {
+        return found;
+    }
+    for (const auto& node : view.nodes) {
+        if (node.role == Role::kafka && is_fresh(view, node.heard) &&
+            node.state == node_state::kServing && !node.clients_wait) {
+            found.push_back(&node);
+        }
+    }
+    return found;
+}
+
+// A record that nobody acknowledges at all is never usual: what is taken for usual stays below the
+// calm between two batches, in which such a one would be seen.
+void learn_what_is_usual(Operation& operation, Attention& attention, const Situation& now) {
+    constexpr std::chrono::milliseconds kNeverUsual{2500};
+    static_assert(kNeverUsual * 3 / 2 < kCalm);
+    const auto wait = *find_longest_wait(now.view)->clients_wait;
+    if (!attention.learns_since) {
+        attention.learns_since = now.now;
+        attention.longest_wait = wait;
+    }
+    attention.longest_wait = std::max(attention.longest_wait, wait);
+    const bool is_first = !has_begun(operation) && operation.work.document.step == 1;
+    if (now.now - *attention.learns_since < (is_first ? kLearnsFirst : kLearns)) {
+        return;
+    }
+    attention.learns_since.reset();
+    if (attention.longest_wait < kNeverUsual) {
+        attention.clients_may_wait = attention.longest_wait * 3 / 2;
+        operation.tell(now.wall,
+                       fmt::format("canary writes waited up to {:.1f} s while no node was "
+                                   "restarting; this latency is treated as normal for the cluster",
+                                   std::chrono::duration<double>(attention.longest_wait).count()));
+    }
+}
+
+}  // namespace
+
+void keep_canaries(Attention& attention, const Situation& now, Step& step) {
+    if (now.now - attention.canaries < kAgain) {
+        return;
+    }
+    attention.canaries = now.now;
+    attention.canaries_since = attention.canaries_since.value_or(now.now);
+    for (const auto& node : now.view.nodes) {
+        // One that does not run for long would only tell that its own partition is offline.
+        if (node.role == Role::kafka && is_fresh(now.view, node.heard) &&
+            node.intent != "stopped" && node.state != node_state::kHeld) {
+            step.orders.push_back({.kind = OrderKind::canary,
+                                   .node = node.name,
+                                   .command_id = {},
+                                   .incarnation = {},
+                                   .reason = {},
+                                   .partitions = {}});
+        }
+    }
+}
+
+// In coarse steps: each new value is written to the journal.
+void note_waits(Operation& operation, const ClusterView& view) {
+    constexpr std::chrono::milliseconds kStep{100};
+    if (const auto* const node = find_longest_wait(view)) {
+        operation.longest_wait =
+            std::max(operation.longest_wait, *node->clients_wait / kStep * kStep);
+    }
+}
+
+std::optional<Blocker> clients_object(Operation& operation, Attention& attention,
+                                      const Situation& now) {
+    const bool may_start =
+        !attention.canaries_since || now.now - *attention.canaries_since < kStart;
+    if (const auto blind = brokers_without_canary(now.view); !blind.empty() && may_start) {
+        return Blocker{
+            .code = "CANARY_STARTS",
+            .message = fmt::format("waiting for the canary of {} to start measuring client latency",
+                                   blind.front()->name),
+            .node = blind.front()->name};
+    }
+    if (auto blocker = clients_waiting(now.view, attention.clients_may_wait)) {
+        if (now.now - attention.clients_waited > kCalm) {
+            attention.learns_since.reset();  // what passes is not usual
+        }
+        attention.clients_waited = now.now;
+        learn_what_is_usual(operation, attention, now);
+        return blocker;
+    }
+    // A stall that the last election has caused needs this long to show in the canaries.
+    const auto shows = std::min<std::chrono::milliseconds>(attention.clients_may_wait * 2, kCalm);
+    const auto calm =
+        std::clamp<std::chrono::milliseconds>(attention.longest_wait * 2, shows, kCalm);
+    if (now.now - attention.elected <= shows || now.now - attention.clients_waited < calm) {
+        return Blocker{.code = "CLIENTS_REST", .message = "pausing to let clients recover"};
+    }
+    return std::nullopt;
+}
+
+void tell_blind_spots(Operation& operation, const Situation& now) {
+    if (has_begun(operation)) {
+        return;
+    }
+    const auto blind = brokers_without_canary(now.view);
+    if (blind.empty()) {
+        return;
+    }
+    const auto& first = *blind.front();
+    const auto others = blind.size() == 1 ? ""
+                                          : fmt::format(" and {} more broker{}", blind.size() - 1,
+                                                        blind.size() == 2 ? "" : "s");
+    operation.tell(now.wall, fmt::format("the client impact on {}{} cannot be measured: {}",
+                                         first.name, others,
+                                         first.canary_problem.empty() ? "its canary is disabled"
+                                                                      : first.canary_problem));
+}
+
+}  // namespace ballast::coordinator

@@ -1,0 +1,312 @@
+#include "coordinator/operations/moves/move_limits.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+#include <set>
+
+#include "common/base/units.hpp"
+#include "coordinator/operations/moves/move_survey.hpp"
+#include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/stops/settled.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+constexpr std::chrono::seconds kOrderedAgain{2};  // an order that was not obeyed
+constexpr std::size_t kLongestList = 32'767;      // bytes of a string in Kafka's protocol
+constexpr std::size_t kMostThrottledTopics = 1000;
+
+bool moves_bytes(const Operation& operation) {
+    return operation.moves.on_disks ||
+           std::ranges::any_of(*operation.moves.all, [&](const PartitionMove& move) {
+               return (operation.moves.back ? copies_made(move.to, move.from)
+                                            : copies_made(move.from, move.to)) > 0;
+           });
+}
+
+std::vector<std::int32_t> brokers_of(const Operation& operation) {
+    std::set<std::int32_t> all;
+    for (const auto& move : *operation.moves.all) {
+        all.insert(move.from.begin(), move.from.end());
+        all.insert(move.to.begin(), move.to.end());
+    }
+    if (operation.moves.on_disks) {
+        for (const auto& move : *operation.moves.on_disks) {
+            all.insert(move.broker);
+        }
+    }
+    return {all.begin(), all.end()};
+}
+
+// Brokers send what others do not have yet; those that lose theirs go on unlimited, or they would
+// fall out of sync.
+TopicLimit entries_of(const Moves& moves, std::size_t index) {
+    const auto& move = (*moves.all)[index];
+    const auto& have = moves.back ? move.to : move.from;
+    TopicLimit entries{.topic = move.topic};
+    for (const auto id : have) {
+        entries.senders += fmt::format(",{}:{}", move.partition, id);
+    }
+    for (const auto id : moves.back ? move.from : move.to) {
+        if (std::ranges::find(have, id) == have.end()) {
+            entries.takers += fmt::format(",{}:{}", move.partition, id);
+        }
+    }
+    return entries;
+}
+
+std::vector<TopicLimit> topic_limits(const Moves& moves, const std::vector<std::size_t>& listed) {
+    std::map<std::string, TopicLimit> topics;
+    for (const auto index : listed) {
+        const auto entries = entries_of(moves, index);
+        auto& topic = topics[entries.topic];
+        topic.senders += entries.senders;
+        topic.takers += entries.takers;
+    }
+    std::vector<TopicLimit> out;
+    out.reserve(topics.size());
+    for (const auto& [name, topic] : topics) {
+        out.push_back(
+            {.topic = name, .senders = topic.senders.substr(1), .takers = topic.takers.substr(1)});
+    }
+    return out;
+}
+
+std::vector<TopicLimit> no_topic_limits(const Moves& moves) {
+    std::set<std::string_view> names;
+    std::vector<TopicLimit> out;
+    for (const auto& move : *moves.all) {
+        if (names.insert(move.topic).second) {
+            out.push_back({.topic = move.topic});
+        }
+    }
+    return out;
+}
+
+// As fast as clients do not feel it, and never slower than what they write comes in.
+void adjust(const Operation& operation, MoveAttention& moving, const MoveProgress& progress,
+            const Situation& now) {
+    if (operation.moves.limit > 0) {
+        moving.rate = operation.moves.limit;
+        return;
+    }
+    const bool is_due = moving.rate > 0 && now.now - moving.adjusted >= AutoThrottle::kInterval;
+    if (is_due || moving.rate == 0) {
+        moving.adjusted = now.now;
+    }
+    // If no bytes seem to be left, the rate is unknown.
+    const auto copied_by = [&](std::int32_t id) -> std::int64_t {
+        const auto share = operation.moves.on_disks
+                               ? 1 / static_cast<double>(operation.moves.limited_brokers.size())
+                               : moving.shares[id];
+        return progress.bytes.done >= progress.bytes.all
+                   ? -1
+                   : std::llround(share * static_cast<double>(progress.rate));
+    };
+    moving.rate = INT64_MAX;
+    for (const auto id : operation.moves.limited_brokers) {
+        auto& throttle = moving.throttles[id];
+        const auto* const node = serving_broker(now.view, id);
+        if (node != nullptr && node->clients_wait) {
+            throttle.sample(*node->clients_wait);
+        }
+        if (is_due) {
+            throttle.adjust(copied_by(id), moving.inbound);
+        }
+        moving.rate = std::min(moving.rate, throttle.rate());
+    }
+}
+
+std::size_t throttles_under_way(const MoveAttention& moving, const Situation& now) {
+    return now.now < moving.may_arrive_until ? moving.unanswered : 0;
+}
+
+bool may_order(MoveAttention& moving, const Situation& now) {
+    if (now.now - moving.ordered < kOrderedAgain) {
+        return false;
+    }
+    moving.ordered = now.now;
+    return true;
+}
+
+// If no move is listed, the lists of all topics are removed. Empty if no broker serves.
+std::optional<Order> topics_order(const Moves& moves, const ClusterView& view,
+                                  const std::vector<std::size_t>& listed) {
+    const auto* const broker = any_serving_broker(view);
+    if (broker == nullptr) {
+        return std::nullopt;
+    }
+    return Order{.kind = OrderKind::limit_topics,
+                 .node = broker->name,
+                 .topics = listed.empty() ? no_topic_limits(moves) : topic_limits(moves, listed),
+                 .throttled = listed};
+}
+
+void order_topics(const Moves& moves, const ClusterView& view,
+                  const std::vector<std::size_t>& listed, Step& step) {
+    if (auto order = topics_order(moves, view, listed)) {
+        step.orders.push_back(*std::move(order));
+    }
+}
+
+void tell_throttle_problem(const MoveAttention& moving, Step& step) {
+    if (!moving.throttle_problem.empty()) {
+        step.waits.push_back(
+            {.code = "KAFKA_REFUSES",
+             .message = "a replication throttle cannot be changed: " + moving.throttle_problem});
+    }
+}
+
+Order limit_of(const Moves& moves, const NodeView& node, std::int64_t rate) {
+    return {.kind = OrderKind::limit,
+            .node = node.name,
+            .broker = node.id,
+            .limit = rate,
+            .of_disks = moves.on_disks != nullptr};
+}
+
+}  // namespace
+
+const NodeView* serving_broker(const ClusterView& view, std::int32_t id) {
+    const auto* const node = find_broker(view, id);
+    return node != nullptr && node->state == node_state::kServing && is_fresh(view, node->heard)
+               ? node
+               : nullptr;
+}
+
+const NodeView* any_serving_broker(const ClusterView& view) {
+    const auto found = std::ranges::find_if(view.nodes, [&](const NodeView& node) {
+        return node.role == Role::kafka && serving_broker(view, node.id) != nullptr;
+    });
+    return found == view.nodes.end() ? nullptr : &*found;
+}
+
+std::vector<std::size_t> choose_throttled(const Moves& moves,
+                                          const std::vector<std::size_t>& candidates) {
+    std::map<std::string_view, std::size_t> lengths;
+    std::vector<std::size_t> chosen;
+    for (const auto index : candidates) {
+        const auto& topic = (*moves.all)[index].topic;
+        const auto known = lengths.find(topic);
+        if (known == lengths.end() ? lengths.size() >= kMostThrottledTopics
+                                   : known->second > kLongestList) {
+            continue;
+        }
+        const auto entries = entries_of(moves, index);
+        if (!entries.takers.empty() &&
+            (lengths[topic] += std::max(entries.senders.size(), entries.takers.size())) <=
+                kLongestList) {
+            chosen.push_back(index);
+        }
+    }
+    std::ranges::sort(chosen);
+    return chosen;
+}
+
+bool keep_limits(Operation& operation, Attention& attention, const Situation& now, Step& step) {
+    if (!moves_bytes(operation)) {
+        return true;
+    }
+    auto& moving = attention.moving;
+    const auto brokers = brokers_of(operation);
+    operation.moves.limited_brokers = brokers;
+    adjust(operation, moving, step.moved, now);
+    const auto rate_of = [&](std::int32_t id) {
+        return operation.moves.limit > 0 ? operation.moves.limit : moving.throttles[id].rate();
+    };
+    operation.moves.limited_topics = !operation.moves.on_disks;
+    std::vector<const NodeView*> without;
+    for (const auto id : brokers) {
+        const auto* const node = serving_broker(now.view, id);
+        const auto at = moving.limits.find(id);
+        if (node != nullptr && (at == moving.limits.end() || at->second != rate_of(id))) {
+            without.push_back(node);
+        }
+    }
+    const bool topics_stand =
+        moving.to_throttle.empty() || moving.topics == MoveAttention::Topics::limited;
+    if (without.empty() && topics_stand) {
+        moving.throttle_problem.clear();
+    }
+    tell_throttle_problem(moving, step);
+    if ((!without.empty() || !topics_stand) && may_order(moving, now)) {
+        const auto earlier = step.orders.size();
+        if (!topics_stand) {
+            order_topics(operation.moves, now.view, moving.to_throttle, step);
+        }
+        for (const auto* const node : without) {
+            step.orders.push_back(limit_of(operation.moves, *node, rate_of(node->id)));
+        }
+        moving.unanswered = throttles_under_way(moving, now) + step.orders.size() - earlier;
+        moving.may_arrive_until = now.now + kOrderObeyed;
+    }
+    // A new rate need not have reached all.
+    return topics_stand && std::ranges::all_of(without, [&](const NodeView* node) {
+               return moving.limits.contains(node->id) && moving.limits.at(node->id) > 0;
+           });
+}
+
+bool lift_limits(Operation& operation, Attention& attention, const Situation& now, Step& step) {
+    auto& moving = attention.moving;
+    auto& moves = operation.moves;
+    if (moving.topics == MoveAttention::Topics::free) {
+        moves.limited_topics = false;
+    }
+    std::erase_if(moves.limited_brokers, [&](std::int32_t id) {
+        const auto at = moving.limits.find(id);
+        return at != moving.limits.end() && at->second == 0;
+    });
+    std::vector<const NodeView*> with;
+    for (const auto id : moves.limited_brokers) {
+        if (const auto* const node = serving_broker(now.view, id)) {
+            with.push_back(node);
+        }
+    }
+    if (!moves.limited_topics && with.empty()) {
+        return true;
+    }
+    step.waits.push_back({.code = "LIMITS_GO", .message = "removing the replication throttles"});
+    tell_throttle_problem(moving, step);
+    // A delayed request would set its throttle again after the ledger has forgotten it.
+    if (throttles_under_way(moving, now) == 0 && may_order(moving, now)) {
+        if (moves.limited_topics) {
+            order_topics(moves, now.view, {}, step);
+        }
+        for (const auto* const node : with) {
+            step.orders.push_back(limit_of(operation.moves, *node, 0));
+        }
+    }
+    return false;
+}
+
+std::vector<LeftLimit> limits_left(const std::deque<Operation>& operations, const Situation& now) {
+    std::vector<LeftLimit> left;
+    for (const auto& operation : operations) {
+        if (is_over(operation.state) && operation.moves.limited_topics) {
+            if (auto order = topics_order(operation.moves, now.view, {})) {
+                left.push_back({.operation = operation.id, .order = *std::move(order)});
+            }
+        }
+        for (const auto id : operation.moves.limited_brokers) {
+            const auto* const node = serving_broker(now.view, id);
+            if (is_over(operation.state) && node != nullptr) {
+                left.push_back(
+                    {.operation = operation.id, .order = limit_of(operation.moves, *node, 0)});
+            }
+        }
+    }
+    return left;
+}
+
+void note_lifted(Moves& moves, const Order& order) {
+    if (order.kind == OrderKind::limit_topics) {
+        moves.limited_topics = false;
+    } else {
+        std::erase(moves.limited_brokers, order.broker);
+    }
+}
+
+}  // namespace ballast::coordinator

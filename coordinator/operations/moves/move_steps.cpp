@@ -1,0 +1,175 @@
+#include "coordinator/operations/moves/move_steps.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "common/base/plural.hpp"
+#include "common/base/units.hpp"
+#include "coordinator/operations/journal/incomplete.hpp"
+#include "coordinator/operations/moves/move_limits.hpp"
+#include "coordinator/operations/stalls.hpp"
+#include "coordinator/plan/stops/settled.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+constexpr std::chrono::milliseconds kClientsWait{2000};
+
+// Bytes a second, of what has been copied in the last half minute.
+std::int64_t measure_pace(MoveAttention& moving, std::int64_t done, SteadyTime now) {
+    constexpr std::chrono::seconds kApart{3};
+    constexpr std::size_t kSamples = 10;
+    auto& pace = moving.pace;
+    if (!pace.empty() && done < pace.back().second) {
+        pace.clear();  // it goes back
+    }
+    if (pace.empty() || now - pace.back().first >= kApart) {
+        pace.emplace_back(now, done);
+    }
+    if (pace.size() > kSamples) {
+        pace.pop_front();
+    }
+    const std::chrono::duration<double> time = pace.back().first - pace.front().first;
+    return time.count() > 0
+               ? static_cast<std::int64_t>(
+                     static_cast<double>(pace.back().second - pace.front().second) / time.count())
+               : 0;
+}
+
+}  // namespace
+
+bool begin_move_step(Operation& operation, Attention& attention, const Situation& now, Step& step) {
+    const bool turns_back = operation.state == OperationState::cancelling && !operation.moves.back;
+    for (auto& node : operation.nodes) {
+        // A resumed operation may be cancelled before it has taken its brokers in hand again.
+        if (turns_back && node.began) {
+            node.turn = Turn::in_hand;
+        }
+    }
+    step.phases.clear();
+    for (const auto& node : operation.nodes) {
+        step.phases.push_back(node.turn == Turn::in_hand ? NodePhase::moving : phase_of(node.turn));
+    }
+    if (std::ranges::find(step.phases, NodePhase::moving) == step.phases.end()) {
+        return false;
+    }
+    if (turns_back) {
+        operation.moves.back = true;
+        attention.moving.topics = MoveAttention::Topics::not_known;
+        attention.moving.least_lag.clear();
+        attention.moving.problem.clear();
+        attention.moving.replaces_at_once = false;
+        operation.tell(now.wall,
+                       operation.moves.round == 1
+                           ? "moving the reassigned replicas back to their original location"
+                           : "moving the replicas of this round back; those of earlier rounds stay "
+                             "where they are");
+    }
+    if (operation.moves.back && !attention.moving.abandoned &&
+        now.now - attention.progress.last >= kCancelAbandons) {
+        attention.moving.abandoned = now.now;
+        operation.tell(now.wall, fmt::format("the cancel has made no progress for {}, so no more "
+                                             "replicas are moved back",
+                                             format_duration(kCancelAbandons)));
+    }
+    return true;
+}
+
+void sum_up_moves(const Moves& moves, MoveAttention& moving, SteadyTime now, Step& step) {
+    auto& progress = step.moved;
+    progress.partitions = moves.count();
+    progress.limit = moving.rate;
+    for (auto& [id, bytes] : progress.brokers) {
+        bytes.done = std::min(bytes.done, bytes.all);
+        progress.bytes.all += bytes.all;
+        progress.bytes.done += bytes.done;
+    }
+    progress.rate = measure_pace(moving, progress.bytes.done, now);
+}
+
+void tell_problems(const MoveAttention& moving, Step& step) {
+    step.waits.insert(step.waits.end(), moving.failures.begin(), moving.failures.end());
+    for (const auto* const problem : {&moving.cancel_problem, &moving.problem}) {
+        if (!problem->empty()) {
+            step.waits.push_back({.code = "KAFKA_REFUSES", .message = *problem});
+        }
+    }
+}
+
+bool is_out_of_time(const MoveAttention& moving, SteadyTime now) {
+    constexpr std::chrono::seconds kCleansUp{15};
+    return moving.abandoned && now - *moving.abandoned >= kCleansUp;
+}
+
+std::string all_named(const NamedPartitions& partitions) {
+    const auto more = partitions.count - partitions.names.size();
+    return fmt::format("{}{}", fmt::join(partitions.names, ", "),
+                       more == 0 ? "" : fmt::format(" and {} more", more));
+}
+
+bool go_on_moving(Operation& operation, Attention& attention, const Situation& now, Step& step) {
+    const auto& moving = attention.moving;
+    step.waits.push_back({.code = "REPLICAS_MOVE",
+                          .message = fmt::format("{} of {} partitions and {} of {} have been moved",
+                                                 step.moved.partitions_done, step.moved.partitions,
+                                                 rounded_size(step.moved.bytes.done),
+                                                 rounded_size(step.moved.bytes.all))});
+    tell_problems(moving, step);
+    if (const auto limit = operation.moves.limit; limit > 0 && limit <= moving.inbound) {
+        step.waits.push_back({.code = "THROTTLE_TOO_LOW",
+                              .message = fmt::format(
+                                  "client writes use {}/s of a broker's throttle of {}/s, so the "
+                                  "new replicas may never catch up. Cancel the operation and start "
+                                  "it again with a higher --throttle or with --throttle auto",
+                                  rounded_size(moving.inbound), rounded_size(limit))});
+    }
+    if (!keep_limits(operation, attention, now, step) ||
+        operation.state == OperationState::pausing) {
+        return false;
+    }
+    auto waits = clients_waiting(now.view, kClientsWait);
+    if (waits) {
+        step.waits.push_back(*waits);
+    }
+    return !waits;
+}
+
+bool end_moves(Operation& operation, Attention& attention, const Situation& now, Step& step,
+               std::size_t waiting, std::size_t left_to_others) {
+    if (!lift_limits(operation, attention, now, step)) {
+        return false;
+    }
+    for (auto& node : operation.nodes) {
+        if (node.turn == Turn::in_hand) {
+            node.turn = waiting == 0 && !operation.moves.back ? Turn::done : Turn::waiting;
+            node.ended = now.wall;
+        }
+    }
+    if (waiting == 0 && left_to_others > 0) {
+        const auto skipped =
+            fmt::format("skipped {} that someone else reassigned during the operation",
+                        counted(left_to_others, "partition"));
+        if (!operation.moves.back && operation.moves.later == 0) {
+            complete_except(operation, now.wall, skipped);
+            return false;
+        }
+        operation.tell(now.wall, skipped);
+    }
+    if (!step.remains.empty()) {
+        tell_problems(attention.moving, step);
+        end_incomplete_cancel(operation, now.wall, step);
+        return false;
+    }
+    return true;
+}
+
+Blocker broker_away(std::int32_t id) {
+    return {.code = "BROKER_AWAY",
+            .message =
+                fmt::format("kafka-{} is not serving, so the reassignments to it are waiting", id),
+            .node = fmt::format("kafka-{}", id)};
+}
+
+}  // namespace ballast::coordinator

@@ -1,0 +1,114 @@
+#include "coordinator/operations/restarts/new_agents.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "common/base/units.hpp"
+#include "coordinator/operations/kinds.hpp"
+#include "coordinator/plan/evidence.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+// At each step: asked again, an agent tells what became of the first order.
+void order(const Operation& operation, const OperationNode& node, Attention::Node& attention,
+           const Situation& now, Step& step) {
+    attention.sent = now.now;
+    step.orders.push_back(
+        {.kind = OrderKind::upgrade_agent,
+         .node = node.name,
+         .command_id = node.command_id,
+         .incarnation = {},
+         .reason = operation.id + (operation.reason.empty() ? "" : ": " + operation.reason),
+         .partitions = {},
+         .agent = operation.work.agent});
+}
+
+// Its report is younger than the order of which the agent says that it has ended.
+void finish(Operation& operation, OperationNode& node, const Attention::Node& attention,
+            const NodeView& seen, const Situation& now) {
+    if (!attention.refusal.empty()) {
+        // An agent that cannot use the binary stays. After a rollback, it is another process.
+        const bool has_rolled_back = attention.taken && seen.agent_pid != attention.agent_pid;
+        give_up(operation, now.wall, has_rolled_back ? kNodeFailed : kNodeRefused,
+                fmt::format("the agent of {} was not upgraded: {}", node.name, attention.refusal));
+        return;
+    }
+    if (const auto why = why_jvm_was_lost(node.incarnation, seen.incarnation, seen.intent);
+        !why.empty()) {
+        give_up(operation, now.wall, kNodeFailed,
+                fmt::format("the agent of {} was upgraded, but {}", node.name, why));
+        return;
+    }
+    node.turn = Turn::done;
+    node.ended = now.wall;
+    const auto took = std::chrono::duration<double>(now.wall - node.began.value_or(now.wall));
+    operation.tell(
+        now.wall, fmt::format("the agent of {} was upgraded in {:.1f} s", node.name, took.count()));
+}
+
+void look(Operation& operation, OperationNode& node, Attention& all, const Situation& now,
+          Step& step) {
+    auto& attention =
+        all.nodes.try_emplace(node.name, Attention::Node{.moved = now.now}).first->second;
+    const auto* const seen = find_node(now.view, node.name);
+    if (seen == nullptr) {
+        leave_out(operation, node, now.wall, "it is no longer part of the cluster");
+        return;
+    }
+    if (!attention.sent) {
+        attention.agent_pid = seen->agent_pid;
+    }
+    const bool has_ended = attention.obeyed || !attention.refusal.empty();
+    if (has_ended && (!attention.taken || (seen->heard && *seen->heard > *attention.sent))) {
+        finish(operation, node, attention, *seen, now);
+        return;
+    }
+    if (now.now - attention.moved >= operation.progress_deadline) {
+        give_up(operation, now.wall, attention.taken ? kNoProgress : kNodeSilent,
+                fmt::format("the agent of {} did not come back within {}{}", node.name,
+                            format_duration(operation.progress_deadline),
+                            seen->silence.empty() ? "" : ": " + seen->silence));
+        return;
+    }
+    step.waits.push_back({.code = "AGENT_STARTS",
+                          .message = fmt::format("the agent of {} is being replaced", node.name),
+                          .node = node.name});
+    if (!has_ended) {
+        order(operation, node, attention, now, step);
+    }
+}
+
+}  // namespace
+
+std::string why_jvm_was_lost(const std::string& before, const std::string& now,
+                             std::string_view intent) {
+    return before.empty() || now == before || intent == "stopped"
+               ? ""
+               : fmt::format("its JVM did not keep running: it was {} and is now {}", before,
+                             now.empty() ? "gone" : now);
+}
+
+std::optional<Batch> next_agent(Operation& operation, Attention& /*attention*/,
+                                const Situation& /*now*/, Step& /*step*/) {
+    const auto next = std::ranges::find(operation.nodes, Turn::waiting, &OperationNode::turn);
+    return Batch{.nodes = {next->name}, .why = "its JVM keeps running"};
+}
+
+bool follow_new_agent(Operation& operation, Attention& attention, const Situation& now,
+                      Step& step) {
+    step.phases.clear();
+    for (auto& node : operation.nodes) {
+        if (node.turn == Turn::in_hand) {
+            look(operation, node, attention, now, step);
+        }
+        step.phases.push_back(node.turn == Turn::in_hand ? NodePhase::starting
+                                                         : phase_of(node.turn));
+    }
+    return acts(operation.state) &&
+           std::ranges::find(operation.nodes, Turn::in_hand, &OperationNode::turn) ==
+               operation.nodes.end();
+}
+
+}  // namespace ballast::coordinator

@@ -1,0 +1,19 @@
+// Which nodes restart next: as many as the cluster can spare by fresh facts. Pure.
+#pragma once
+
+#include <optional>
+
+#include "coordinator/operations/advance.hpp"
+#include "coordinator/plan/stops/may_stop.hpp"
+
+namespace ballast::coordinator {
+
+// Empty: `step` says what stands in the way.
+std::optional<Batch> next_restarts(Operation& operation, Attention& attention, const Situation& now,
+                                   Step& step);
+
+StopPolicy stop_policy(const Operation& operation);
+// Whether nodes are waiting, and each of them could be stopped as things are.
+bool can_restart_the_rest(const Operation& operation, const ClusterView& view);
+
+}  // namespace ballast::coordinator

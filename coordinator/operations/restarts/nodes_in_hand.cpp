@@ -1,0 +1,444 @@
+#include "coordinator/operations/restarts/nodes_in_hand.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "common/base/text.hpp"
+#include "common/base/units.hpp"
+#include "coordinator/model/node_symptoms.hpp"
+#include "coordinator/operations/kinds.hpp"
+#include "coordinator/operations/leaders/handover.hpp"
+#include "coordinator/operations/leaders/leaders_return.hpp"
+#include "coordinator/operations/restarts/next_restarts.hpp"
+#include "coordinator/operations/restarts/repair_starts.hpp"
+#include "coordinator/plan/ensemble.hpp"
+#include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/health/failing_nodes.hpp"
+#include "coordinator/plan/stops/may_stop.hpp"
+#include "coordinator/plan/stops/settled.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+using std::chrono::seconds;
+
+constexpr seconds kOrderAgain{1};  // until an order without an answer is sent once more
+constexpr seconds kInARow{60};     // between two refusals at most
+constexpr seconds kCancelledWaits{60};
+// A node in one of these does not come back just now.
+constexpr std::array<std::string_view, 3> kInTrouble{node_state::kHeld, node_state::kBackoff,
+                                                     node_state::kFrozen};
+
+class Follower {
+  public:
+    Follower(Operation& operation, Attention& attention, const Situation& now, Step& step)
+        : operation_(operation), attention_(attention), now_(now), step_(step) {}
+
+    bool follow() {
+        step_.phases.clear();
+        for (auto& node : operation_.nodes) {
+            step_.phases.push_back(node.turn == Turn::in_hand ? look(node) : phase_of(node.turn));
+        }
+        if (!lost_.empty()) {
+            coordinator::give_up(operation_, now_.wall, lost_code_, lost_);
+            return false;
+        }
+        const auto in_hand = [](const auto& node) { return node.turn == Turn::in_hand; };
+        if (std::ranges::none_of(operation_.nodes, in_hand)) {
+            return true;
+        }
+        if (!step_.waits.empty()) {
+            attention_.leaders_away = 0;  // nobody asks them to return meanwhile
+            return false;
+        }
+        if (!leaders_are_back(operation_, attention_, now_, step_)) {
+            return false;
+        }
+        for (std::size_t i = 0; i < operation_.nodes.size(); ++i) {
+            if (in_hand(operation_.nodes[i])) {
+                finish(operation_.nodes[i]);
+                step_.phases[i] = NodePhase::done;
+            }
+        }
+        return true;
+    }
+
+  private:
+    Operation& operation_;
+    Attention& attention_;
+    const Situation& now_;
+    Step& step_;
+    std::string lost_;
+    const char* lost_code_ = kNoProgress;
+
+    void wait(const char* code, const OperationNode& node, std::string message) {
+        step_.waits.push_back({.code = code, .message = std::move(message), .node = node.name});
+    }
+
+    NodePhase look(OperationNode& node) {
+        if (const auto& cluster = now_.view.agentless;
+            cluster && cluster->failed_restarts.contains(node.command_id)) {
+            lose(kNodeFailed, cluster->failed_restarts.at(node.command_id));
+            node.turn = Turn::waiting;  // A resume tries it again.
+            attention_.nodes.erase(node.name);
+            return NodePhase::waiting;
+        }
+        auto& attention =
+            attention_.nodes.try_emplace(node.name, Attention::Node{.moved = now_.now})
+                .first->second;
+        const auto* const seen = find_node(now_.view, node.name);
+        if (seen == nullptr || !is_fresh(now_.view, seen->heard)) {
+            attention.held_since.reset();
+            wait("NODE_SILENT", node, describe_silence(now_.view, {.name = node.name}));
+            give_up(node, attention,
+                    now_.view.agentless ? "it is not responding" : "its agent is not responding");
+            return NodePhase::stopping;
+        }
+        notice(attention, *seen);
+        if (seen->intent == "stopped" && seen->incarnation.empty()) {
+            attention_.nodes.erase(node.name);
+            leave_out(operation_, node, now_.wall,
+                      "it was stopped on purpose during the operation");
+            return NodePhase::done;
+        }
+        if (seen->incarnation == node.incarnation) {
+            return node.incarnation.empty() ? start_again(node, attention, *seen)
+                                            : order_restart(node, attention, *seen);
+        }
+        if (seen->state != node_state::kServing || !seen->ready) {
+            // One probe that failed does not undo what it did until now.
+            if (attention.served && seen->state == node_state::kServing) {
+                attention.moved = now_.now;
+            }
+            attention.served.reset();
+            const auto words = state_in_words(*seen);
+            wait("STARTING", node, fmt::format("{} is {}", node.name, words));
+            give_up(node, attention, words);
+            // Who named this node waits for it, and goes on by what it says.
+            if ((seen->state == node_state::kHeld && operation_.work.kind != OperationKind::roll) ||
+                is_in_crash_loop(*seen)) {
+                lose(kNodeFailed, fmt::format("{} is {}", node.name, words));
+            }
+            return NodePhase::starting;
+        }
+        const auto& wanted = operation_.work.document.revision;
+        if (!wanted.empty() && seen->config_revision != wanted) {
+            return look_at_document(node, *seen);
+        }
+        if (!attention.served) {
+            attention.served = seen->heard;
+        }
+        if (attention.served_first.empty()) {
+            attention.served_first = seen->incarnation;
+        }
+        const bool knows_topics = seen->topics_known.value_or(true);  // older agents do not say
+        const auto* const loading = find_symptom(*seen, agent_api::kRemoteIndexLoading);
+        const bool is_stuck = loading != nullptr && loading->severity != agent_api::kInformation;
+        if (attention.served_first == seen->incarnation && knows_topics && !is_stuck) {
+            attention.moved = now_.now;
+        }
+        // Who cancels does not wait for replicas for hours: each later plan looks at them.
+        if (operation_.state == OperationState::cancelling &&
+            now_.now - *attention.served >= kCancelledWaits) {
+            return NodePhase::leading;
+        }
+        if (!knows_topics) {
+            const auto words = fmt::format("{} has not loaded the topic metadata yet", node.name);
+            wait("TOPICS_NOT_KNOWN", node, words);
+            give_up(node, attention, words);
+            return NodePhase::catching_up;
+        }
+        if (loading != nullptr && !(is_stuck && operation_.work.options.allow_unavailable)) {
+            const auto words = node.name + " has not loaded the index of tiered storage yet";
+            wait(agent_api::kRemoteIndexLoading, node, words);
+            give_up(node, attention, words);
+            return NodePhase::catching_up;
+        }
+        const bool settled = node.role == Role::kafka ? is_in_sync(node, *seen, attention)
+                                                      : is_followed(node, *attention.served);
+        return settled ? NodePhase::leading : NodePhase::catching_up;
+    }
+
+    // The node was down before its turn. If the change does not help it, the fault may be another.
+    NodePhase start_again(OperationNode& node, Attention::Node& attention, const NodeView& seen) {
+        attention.served.reset();
+        const auto failure =
+            start_failing_node(restart_order(operation_, node), seen, attention, now_, step_);
+        if (failure.empty()) {
+            give_up(node, attention, state_in_words(seen));
+            return NodePhase::starting;
+        }
+        const bool has_exited_again = attention.taken && seen.crashed > node.began;
+        if (has_exited_again || !can_restart_the_rest(operation_, now_.view)) {
+            lose(kNodeFailed, fmt::format("{} does not start with the new configuration: {}",
+                                          node.name, failure));
+            return NodePhase::starting;
+        }
+        attention_.nodes.erase(node.name);
+        leave_out(operation_, node, now_.wall, "it was down before, and stays down: " + failure);
+        return NodePhase::done;
+    }
+
+    // It serves by the one of before.
+    NodePhase look_at_document(OperationNode& node, const NodeView& seen) {
+        // A node that missed the command to start may still report the refusal of an earlier
+        // change.
+        if (!seen.document_refused.empty() &&
+            (!node.incarnation.empty() || attention_.nodes[node.name].taken)) {
+            lose(kDocumentRefused, fmt::format("{} failed to start with the new configuration: {}",
+                                               node.name, seen.document_refused));
+            return NodePhase::starting;
+        }
+        operation_.tell(now_.wall, fmt::format("{} was restarted outside this operation without "
+                                               "the new configuration, and will be restarted again",
+                                               node.name));
+        node.turn = Turn::waiting;
+        attention_.nodes.erase(node.name);
+        return NodePhase::waiting;
+    }
+
+    // A node that starts and fails again and again shows nothing new.
+    void notice(Attention::Node& attention, const NodeView& seen) const {
+        const bool is_new = attention.stages.insert(seen.state + " " + seen.code).second;
+        if (is_new || seen.recovered > attention.recovered) {
+            attention.recovered = std::max(attention.recovered, seen.recovered);
+            attention.moved = now_.now;
+        }
+    }
+
+    void give_up(const OperationNode& node, const Attention::Node& attention,
+                 const std::string& words) {
+        if (now_.now - attention.moved < operation_.progress_deadline || !lost_.empty()) {
+            return;
+        }
+        const auto& cluster = now_.view.agentless;
+        if (cluster && cluster->running_restarts.contains(node.command_id)) {
+            lose(kNoProgress, fmt::format("the restart command of {} (process {}) has not ended "
+                                          "after {}; cancelling the operation ends it",
+                                          node.name, cluster->running_restarts.at(node.command_id),
+                                          format_duration(operation_.progress_deadline)));
+        } else if (const auto* const seen = find_node(now_.view, node.name);
+                   cluster && seen != nullptr && seen->state == node_state::kDraining) {
+            lose(
+                kNoProgress,
+                fmt::format(
+                    "the restart command of {} has ended, but the broker has not stopped within {}",
+                    node.name, format_duration(operation_.progress_deadline)));
+        } else {
+            lose(kNoProgress,
+                 fmt::format("{} did not come back and made no progress for {}: {}", node.name,
+                             format_duration(operation_.progress_deadline), words));
+        }
+    }
+
+    void lose(const char* code, std::string why) {
+        lost_ = std::move(why);
+        lost_code_ = code;
+    }
+
+    NodePhase order_restart(OperationNode& node, Attention::Node& attention, const NodeView& seen) {
+        if (seen.state == node_state::kDraining) {  // by whichever order
+            attention.taken = true;
+            attention.refusal.clear();
+        }
+        if (!attention.refusal.empty()) {
+            return take_back(node, attention);
+        }
+        // The controller moves the leaders of one broker after the other, and what it has not told
+        // the others yet is lost when it stops itself: it is the last of its batch.
+        const auto stopping = still_to_stop();
+        if (stopping.front() != node.name) {
+            attention.moved = now_.now;
+            wait("STOPPING", node,
+                 fmt::format("{} will stop after {} has stopped", node.name, stopping.front()));
+            return NodePhase::stopping;
+        }
+        if (!attention.taken && (!attention.sent || now_.now - *attention.sent >= kOrderAgain)) {
+            if (auto blocker = just_gone_silent(now_.view)) {
+                step_.waits.push_back(*std::move(blocker));
+                return NodePhase::stopping;
+            }
+            // Its first order may be lost, and what was safe then need not be now.
+            attention.refusal = objection();
+            if (!attention.refusal.empty()) {
+                return take_back(node, attention);
+            }
+            const auto may = may_stop(now_.view, stopping, stop_policy(operation_));
+            if (may.answer != Answer::yes) {
+                attention.refusal = may.blockers.front().message;
+                return take_back(node, attention);
+            }
+            // With ZooKeeper, a reorder stalls clients as long as the stop itself does.
+            if (node.role == Role::kafka && has_controllers(now_.view) &&
+                !needs_zookeeper(now_.view) &&
+                !hand_over_leaders(operation_, attention_, now_, step_)) {
+                attention.moved = now_.now;
+                return NodePhase::stopping;
+            }
+            attention.sent = now_.now;
+            step_.orders.push_back(restart_order(operation_, node));
+        }
+        wait("STOPPING", node, fmt::format("{} is being stopped", node.name));
+        give_up(node, attention, fmt::format("it is still {}", seen.state));
+        return NodePhase::stopping;
+    }
+
+    // Why a node whose turn has come, and that has not obeyed yet, goes on running all the same.
+    std::string objection() const {
+        if (!lost_.empty()) {
+            return lost_;
+        }
+        if (operation_.state != OperationState::running) {
+            return "the operation is " + to_lower(to_string(operation_.state));
+        }
+        for (const auto& node : operation_.nodes) {
+            const auto* const seen = find_node(now_.view, node.name);
+            if (node.turn != Turn::in_hand || seen == nullptr) {
+                continue;
+            }
+            if (!is_fresh(now_.view, seen->heard)) {
+                return describe_silence(now_.view, {.name = node.name});
+            }
+            if (std::ranges::find(kInTrouble, seen->state) != kInTrouble.end()) {
+                return fmt::format("{} is {}", node.name, seen->state);
+            }
+        }
+        return {};
+    }
+
+    // Its turn comes again, but not before the last order that was sent can have no effect any
+    // more.
+    NodePhase take_back(OperationNode& node, const Attention::Node& attention) {
+        wait("REFUSED", node,
+             fmt::format("{} was not restarted: {}", node.name, attention.refusal));
+        const auto last = std::max(attention.sent.value_or(SteadyTime{}) + kOrderObeyed,
+                                   attention_.quiet_from);  // an earlier coordinator's
+        if (now_.now <= last) {
+            return NodePhase::stopping;
+        }
+        operation_.tell(now_.wall,
+                        fmt::format("{} was not restarted: {}", node.name, attention.refusal));
+        if (attention.would_not_start) {
+            lose(kNodeRefused,
+                 fmt::format("{} was not restarted: {}", node.name, attention.refusal));
+        } else if (attention.disobeys) {
+            note_disobedience(node, attention);
+        }
+        node.turn = Turn::waiting;
+        attention_.nodes.erase(node.name);
+        return NodePhase::waiting;
+    }
+
+    // Each turn is the same node's again: without an end to that none of the others had one.
+    void note_disobedience(const OperationNode& node, const Attention::Node& attention) {
+        auto& [since, last] =
+            attention_.disobeying.try_emplace(node.name, now_.now, now_.now).first->second;
+        since = now_.now - last > kInARow ? now_.now : since;
+        last = now_.now;
+        if (now_.now - since >= operation_.progress_deadline) {
+            lose(kNodeRefused,
+                 fmt::format("{} cannot be restarted: {}", node.name, attention.refusal));
+            attention_.disobeying.erase(node.name);
+        }
+    }
+
+    // Nodes in hand whose JVM still runs; last the one that is the controller now.
+    std::vector<std::string> still_to_stop() const {
+        std::vector<std::string> names;
+        for (const auto& node : operation_.nodes) {
+            const auto* const seen = find_node(now_.view, node.name);
+            if (node.turn == Turn::in_hand && seen != nullptr && !node.incarnation.empty() &&
+                seen->incarnation == node.incarnation) {
+                names.push_back(node.name);
+            }
+        }
+        const auto controller = std::ranges::find_if(names, [&](const std::string& name) {
+            const auto* const seen = find_node(now_.view, name);
+            return seen->role == Role::kafka && seen->id == now_.view.kafka.controller;
+        });
+        if (controller != names.end()) {
+            std::rotate(controller, controller + 1, names.end());
+        }
+        return names;
+    }
+
+    // By metadata that was asked for after the broker was seen serving.
+    bool is_in_sync(const OperationNode& node, const NodeView& seen, Attention::Node& attention) {
+        const auto& kafka = now_.view.kafka;
+        if (!kafka.taken || *kafka.taken < *attention.served || !is_registered(kafka, seen.id)) {
+            wait("NOT_SEEN_BY_KAFKA", node,
+                 fmt::format("Kafka's metadata does not show {} yet", node.name));
+            return false;
+        }
+        const auto behind = catching_up(kafka.partitions, seen.id);
+        if (behind.count == 0) {
+            return votes_again(seen);
+        }
+        if (behind.count < attention.behind.value_or(behind.count + 1)) {
+            attention.behind = behind.count;
+            attention.moved = now_.now;
+        }
+        step_.waits.push_back(
+            {.code = "CATCHING_UP",
+             .message = fmt::format("{} is catching up on {}", node.name, words(behind)),
+             .node = node.name,
+             .partitions = behind});
+        for (const auto& name : behind.names) {
+            step_.catching_up.add(name);
+        }
+        step_.catching_up.count += behind.count - behind.names.size();
+        return false;
+    }
+
+    // A broker that is a controller, too.
+    bool votes_again(const NodeView& seen) {
+        if (find_voter(now_.view, seen.id) == nullptr) {
+            return true;
+        }
+        auto gaps = ensemble_gaps(now_.view);
+        const bool is_whole = gaps.empty();
+        std::ranges::move(gaps, std::back_inserter(step_.waits));
+        return is_whole;
+    }
+
+    bool is_followed(const OperationNode& node, SteadyTime served) {
+        auto gaps = ensemble_gaps(now_.view);
+        const bool known = !needs_zookeeper(now_.view) ||
+                           std::ranges::all_of(now_.view.zookeeper, [&](const auto& server) {
+                               return server.heard && *server.heard >= served;
+                           });
+        if (gaps.empty() && !known) {
+            wait("ZOOKEEPER_NOT_HEARD", node,
+                 "not every ZooKeeper server has responded since the restart");
+            return false;
+        }
+        std::ranges::move(gaps, std::back_inserter(step_.waits));
+        return step_.waits.empty();
+    }
+
+    void finish(OperationNode& node) {
+        attention_.elections = 0;
+        attention_.handover.idle_topics.clear();
+        attention_.leaders_away = 0;
+        node.turn = Turn::done;
+        node.ended = now_.wall;
+        const auto took =
+            node.began ? std::chrono::duration<double>(now_.wall - *node.began) : seconds{0};
+        operation_.tell(now_.wall,
+                        fmt::format("{} is back after {:.1f} s", node.name, took.count()));
+        attention_.nodes.erase(node.name);
+    }
+};
+
+}  // namespace
+
+bool follow_nodes_in_hand(Operation& operation, Attention& attention, const Situation& now,
+                          Step& step) {
+    return Follower(operation, attention, now, step).follow();
+}
+
+}  // namespace ballast::coordinator

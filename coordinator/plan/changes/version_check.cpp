@@ -1,0 +1,201 @@
+// The rules for topics come from comparing LogConfig's definitions in Kafka 3.7 to 4.4; those for
+// brokers are in common/document/keys.
+#include "coordinator/plan/changes/version_check.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <utility>
+
+#include "common/base/text.hpp"
+#include "common/document/config_keys.hpp"
+#include "common/document/protocol_version.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+using document::Document;
+using Minor = std::pair<std::int64_t, std::int64_t>;
+
+constexpr Minor kKafka4{4, 0};
+// From this version on, a broker exits when it loads a log with a smaller segment.bytes.
+constexpr Minor kSegmentMinimumSince{4, 1};
+constexpr std::int64_t kSegmentMinimum = std::int64_t{1} << 20U;
+constexpr std::size_t kMostListed = 50;
+
+// Kafka creates its internal topics with these values as their segment.bytes.
+constexpr std::array<std::string_view, 3> kInternalSegmentKeys{
+    "offsets.topic.segment.bytes", "transaction.state.log.segment.bytes",
+    "share.coordinator.state.topic.segment.bytes"};
+
+constexpr std::string_view kRemovedOAuthPackage =
+    "org.apache.kafka.common.security.oauthbearer.secured.";
+
+struct RemovedKey {
+    std::string_view name;
+    std::string_view instead;
+};
+constexpr std::array kTopicKeysRemovedIn4{
+    RemovedKey{"message.downconversion.enable", ""}, RemovedKey{"message.format.version", ""},
+    RemovedKey{"message.timestamp.difference.max.ms",
+               "; message.timestamp.before.max.ms and message.timestamp.after.max.ms replace it"}};
+
+Minor minor_of(const Document& document) {
+    auto parts = split(document.kafka.version, '.');
+    parts.resize(2);
+    return {parse_integer(parts[0]).value_or(0), parse_integer(parts[1]).value_or(0)};
+}
+
+bool is_small_segment(std::string_view value) {
+    value = trim(value);
+    value.remove_prefix(value.starts_with('+') ? 1 : 0);  // as Integer.parseInt reads it
+    return parse_integer(value).value_or(kSegmentMinimum) < kSegmentMinimum;
+}
+
+void shorten(std::vector<std::string>& lines) {
+    if (lines.size() > kMostListed) {
+        const auto more = lines.size() - kMostListed;
+        lines.resize(kMostListed);
+        lines.push_back(fmt::format("{} more settings are not listed", more));
+    }
+}
+
+class Checker {
+  public:
+    Checker(const Document& from, const Document& to)
+        : from_(from),
+          to_(to),
+          old_keys_(Role::kafka, from.kafka.version),
+          new_keys_(Role::kafka, to.kafka.version) {}
+
+    void check_static(const std::string& key, const std::string& value) {
+        if (const auto advice = broker_advice(key, value)) {
+            result_.refusals.push_back(fmt::format(
+                "kafka.config.{0} is {1}, which Kafka {2} does not accept ({3}). Change it first: "
+                "ballast apply --set kafka.config.{0}=VALUE",
+                key, value, to_.kafka.version, *advice));
+        }
+    }
+
+    void check_dynamic(const kafka::DynamicConfig& config) {
+        if (config.resource.type == kafka::ResourceType::topic) {
+            check_topic(config);
+        } else if (config.resource.type == kafka::ResourceType::broker) {
+            check_broker(config);
+        }
+    }
+
+    VersionCheck take() {
+        shorten(result_.refusals);
+        shorten(result_.notes);
+        return std::move(result_);
+    }
+
+  private:
+    const Document& from_;
+    const Document& to_;
+    document::ConfigKeys old_keys_;
+    document::ConfigKeys new_keys_;
+    VersionCheck result_;
+
+    bool crosses(Minor minor) const { return minor_of(from_) < minor && minor_of(to_) >= minor; }
+
+    // What would be right, if the new version refuses a value that the old one accepts.
+    std::optional<std::string> broker_advice(const std::string& key,
+                                             const std::string& value) const {
+        if (crosses(kSegmentMinimumSince) && std::ranges::count(kInternalSegmentKeys, key) > 0 &&
+            is_small_segment(value)) {
+            return fmt::format("use {} or more", kSegmentMinimum);
+        }
+        if (crosses(kKafka4) && key.ends_with(".class") &&
+            trim(value).starts_with(kRemovedOAuthPackage)) {
+            return "the class has moved to org.apache.kafka.common.security.oauthbearer";
+        }
+        const auto* const known = new_keys_.find(key);
+        // The protocol version has rules of its own, and only the broker resolves ${...}.
+        if (known == nullptr || known->type == "version" || value.contains("${")) {
+            return std::nullopt;
+        }
+        const auto problem = new_keys_.problem_with(*known, value);
+        const auto* const before = old_keys_.find(key);
+        if (!problem || (before != nullptr && old_keys_.problem_with(*before, value))) {
+            return std::nullopt;
+        }
+        return problem->hint;
+    }
+
+    // A broker drops a dynamic value that it finds invalid, and runs with another one unnoticed.
+    void check_broker(const kafka::DynamicConfig& config) {
+        const auto advice = broker_advice(config.name, config.value);
+        if (!advice) {
+            return;
+        }
+        const auto& broker = config.resource.name;
+        // `ballast apply` keeps the settings that it changes without a restart as such defaults.
+        const auto configured = from_.kafka.config.find(config.name);
+        if (broker.empty() && configured != from_.kafka.config.end() &&
+            configured->second == config.value) {
+            const auto wanted = to_.kafka.config.find(config.name);
+            if (wanted == to_.kafka.config.end() || wanted->second != config.value) {
+                check_static(config.name, config.value);  // Otherwise it is reported already.
+            }
+            return;
+        }
+        result_.refusals.push_back(fmt::format(
+            "{0} has the dynamic configuration {1}={2}, which Kafka {3} does not accept ({4}). "
+            "Remove it first: ballast kafka configs --alter --entity-type brokers {5} "
+            "--delete-config {1}",
+            broker.empty() ? "the cluster" : "broker " + broker, config.name, config.value,
+            to_.kafka.version, *advice,
+            broker.empty() ? "--entity-default" : "--entity-name " + broker));
+    }
+
+    void check_topic(const kafka::DynamicConfig& config) {
+        const auto& topic = config.resource.name;
+        if (config.name == "segment.bytes" && crosses(kSegmentMinimumSince) &&
+            is_small_segment(config.value)) {
+            result_.refusals.push_back(fmt::format(
+                "topic {0} has segment.bytes={1}, and brokers of Kafka {2} do not start with less "
+                "than {3}. Raise it first: ballast topic alter {0} --config segment.bytes={3}",
+                topic, config.value, to_.kafka.version, kSegmentMinimum));
+        }
+        const auto* const removed =
+            std::ranges::find(kTopicKeysRemovedIn4, config.name, &RemovedKey::name);
+        if (removed != kTopicKeysRemovedIn4.end() && crosses(kKafka4)) {
+            result_.notes.push_back(
+                fmt::format("topic {0} sets {1}, which Kafka 4 no longer has{2}. Remove it before "
+                            "the upgrade: ballast topic alter {0} --unset {1}",
+                            topic, config.name, removed->instead));
+        }
+    }
+};
+
+}  // namespace
+
+bool is_minor_upgrade(const Document& from, const Document& to) {
+    return minor_of(from) < minor_of(to);
+}
+
+VersionCheck check_version_change(const Document& from, const Document& to,
+                                  std::span<const kafka::DynamicConfig> dynamic) {
+    if (minor_of(from) == minor_of(to)) {
+        return {};
+    }
+    Checker checker(from, to);
+    for (const auto& [key, value] : to.kafka.config) {
+        checker.check_static(key, value);
+    }
+    for (const auto& config : dynamic) {
+        checker.check_dynamic(config);
+    }
+    return checker.take();
+}
+
+bool is_finalized_beyond(std::span<const kafka::FeatureLevel> levels, const Document& to) {
+    const auto supported = kafka::release_levels(document::minor_version(to.kafka.version));
+    return levels.empty() || !kafka::levels_above(levels, supported).empty();
+}
+
+}  // namespace ballast::coordinator

@@ -1,0 +1,100 @@
+#include "coordinator/plan/health/revocation_proofs.hpp"
+
+#include <fmt/format.h>
+
+#include <map>
+#include <utility>
+
+#include "common/agent_api/revocation_obstacles.hpp"
+#include "common/base/text.hpp"
+#include "coordinator/plan/evidence.hpp"
+
+namespace ballast {
+namespace {
+
+std::optional<Unenforced> judge_enforcement(const RevocationProof& broker,
+                                            std::string_view digest) {
+    namespace obstacles = agent_api::revocation_obstacle;
+    if (!broker.answers) {
+        if (!broker.is_registered) {
+            return std::nullopt;
+        }
+        return Unenforced{broker.node, "may be running, but its agent does not answer",
+                          "restore the agent or stop the broker; `ballast health` has the details",
+                          true};
+    }
+    if (!broker.held) {
+        return Unenforced{broker.node, "has an agent of an earlier release",
+                          "upgrade Ballast on every node, and then run `ballast roll`"};
+    }
+    if (broker.obstacle == obstacles::kOwnBuilder) {
+        return Unenforced{broker.node, "has another principal builder than Ballast's",
+                          "remove principal.builder.class from kafka.config; otherwise, only "
+                          "`ballast roll` closes connections, and only a new CA ends certificates"};
+    }
+    if (broker.obstacle == obstacles::kNeedsRestart) {
+        return Unenforced{broker.node, "needs a restart to load Ballast's check",
+                          "run `ballast roll`"};
+    }
+    if (broker.obstacle == obstacles::kCachedPrincipal) {
+        return Unenforced{broker.node,
+                          "checks a SASL connection only once, because Ballast's Java agent is "
+                          "not loaded or does not know this Kafka",
+                          "run `ballast roll` to close the connections; use a Java with the module "
+                          "java.instrument, and a Kafka that this release supports"};
+    }
+    if (*broker.held != digest || !broker.obstacle.empty()) {
+        return Unenforced{broker.node, "has not loaded the current list of revoked users",
+                          "look for the cause with `ballast events` and `ballast health`", true};
+    }
+    return std::nullopt;
+}
+
+}  // namespace
+
+std::vector<Unenforced> find_unenforced(const std::vector<RevocationProof>& brokers,
+                                        std::string_view digest) {
+    std::vector<Unenforced> found;
+    for (const auto& broker : brokers) {
+        if (auto unenforced = judge_enforcement(broker, digest)) {
+            found.push_back(*std::move(unenforced));
+        }
+    }
+    return found;
+}
+
+std::vector<RevocationProof> revocation_proofs(const coordinator::ClusterView& view) {
+    std::vector<RevocationProof> proofs;
+    for (const auto& node : view.nodes) {
+        if (node.role == Role::kafka) {
+            proofs.push_back({.node = node.name,
+                              .answers = coordinator::is_fresh(view, node.heard),
+                              .is_registered = !coordinator::has_fresh_metadata(view) ||
+                                               coordinator::is_registered(view.kafka, node.id),
+                              .held = node.revocations_held,
+                              .obstacle = node.revocations_obstacle});
+        }
+    }
+    return proofs;
+}
+
+std::vector<coordinator::Notice> unenforced_notices(const std::vector<Unenforced>& brokers) {
+    std::map<std::pair<std::string, std::string>, std::vector<std::string>> by_reason;
+    for (const auto& broker : brokers) {
+        by_reason[{broker.reason, broker.next_step}].push_back(broker.node);
+    }
+    std::vector<coordinator::Notice> notices;
+    for (const auto& [cause, nodes] : by_reason) {
+        notices.push_back({.code = "REVOCATIONS_NOT_ENFORCED",
+                           .message = fmt::format(
+                               "revoked certificates or the open connections of revoked users "
+                               "may still work on {}: {} {}",
+                               join(nodes, ", "), nodes.size() == 1 ? "it" : "each", cause.first),
+                           .next_step = cause.second,
+                           .degrades = true,
+                           .nodes = nodes});
+    }
+    return notices;
+}
+
+}  // namespace ballast
