@@ -10,8 +10,8 @@
 
 #include "common/base/clock.hpp"
 #include "coordinator/model/cluster_view.hpp"
-#include "coordinator/operations/advance.hpp"
 #include "coordinator/operations/journal/operation_book.hpp"
+#include "coordinator/operations/step.hpp"
 #include "coordinator/plan/health/planned_restarts.hpp"
 #include "coordinator/plan/stops/may_stop.hpp"
 #include "coordinator/plan/stops/roll_plan.hpp"

@@ -1,190 +1,206 @@
 #include "coordinator/operations/advance.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
-#include <array>
+#include <optional>
+#include <utility>
 
-#include "common/agent_api/dynamic_settings.hpp"
-#include "coordinator/operations/clients/canaries.hpp"
+#include "coordinator/operations/clients/client_check.hpp"
 #include "coordinator/operations/kinds.hpp"
 #include "coordinator/operations/leaders/replica_orders.hpp"
-#include "coordinator/operations/stalls.hpp"
+#include "coordinator/operations/moves/moving_on_disks.hpp"
+#include "coordinator/operations/moves/moving_replicas.hpp"
+#include "coordinator/operations/quorum/migrating.hpp"
+#include "coordinator/operations/quorum/votes.hpp"
+#include "coordinator/operations/restarts/new_agents.hpp"
+#include "coordinator/operations/restarts/next_document.hpp"
+#include "coordinator/operations/restarts/next_restarts.hpp"
+#include "coordinator/operations/restarts/nodes_in_hand.hpp"
+#include "coordinator/operations/restarts/repair_starts.hpp"
+#include "coordinator/operations/restarts/restart_parts.hpp"
+#include "coordinator/operations/settings/new_settings.hpp"
+#include "coordinator/operations/turns.hpp"
 #include "coordinator/plan/evidence.hpp"
-#include "coordinator/plan/stops/node_rule.hpp"
 
 namespace ballast::coordinator {
 namespace {
 
-constexpr std::array<std::string_view, 18> kOrders{
-    "claim",    "restart",     "elect",         "canary",       "upgrade_agent", "offer",
-    "set",      "move",        "limit",         "limit_topics", "stop",          "hand_back",
-    "add_vote", "remove_vote", "move_on_disks", "reorder",      "try_settings",  "store_settings"};
-// An agent's refusals that waiting does not mend: of its clock or its disk, or since its broker
-// judges otherwise than the cluster's view does.
-constexpr std::array<std::string_view, 6> kNoRemedyButAPerson{
-    "CLOCKS_DIFFER",   "EXPIRED",      "NOT_KEPT",
-    "NOT_CARRIED_OUT", "DISKS_SILENT", "NO_REPLICA_TO_SPARE"};
-constexpr std::array<std::string_view, 7> kPhases{"waiting", "stopping", "starting", "catching_up",
-                                                  "leading", "moving",   "done"};
+RestartParts restart_parts(RuntimeState& state) {
+    return {.restarts = state.restarts,
+            .leaders = state.leaders,
+            .canaries = state.canaries,
+            .clients = state.clients,
+            .quiet_from = state.claims.quiet_from};
+}
 
-// Every agent that is heard must have our epoch, and its report must say so: what an earlier
-// coordinator had ordered is then in the report, too. One that is silent counts as down.
-void claim_agents(const Attention& attention, const Situation& now, Step& step) {
-    for (const auto& node : now.view.nodes) {
-        if (!is_fresh(now.view, node.heard) || node.epoch == now.epoch) {
-            continue;
+SettingsParts settings_parts(RuntimeState& state) {
+    return {.settings = state.settings, .nodes = state.restarts.nodes, .clients = state.clients};
+}
+
+MoveParts move_parts(RuntimeState& state) {
+    return {.moving = state.moving,
+            .leaders = state.leaders,
+            .clients_may_wait = state.canaries.clients_may_wait,
+            .last_progress = state.progress.last};
+}
+
+// Returns the nodes that are next, by fresh facts. Without any, `step` says what it waits for.
+std::optional<Batch> choose_batch(Procedure procedure, Operation& operation, RuntimeState& state,
+                                  const Situation& now, Step& step) {
+    switch (procedure) {
+        case Procedure::restarts:
+            return next_restarts(operation, restart_parts(state), now, step);
+        case Procedure::agents:
+            return next_agent(operation);
+        case Procedure::settings:
+            return next_settings(operation, settings_parts(state), now);
+        case Procedure::migration:
+            return next_in_migration(operation, state.quorum, restart_parts(state), now, step);
+        case Procedure::votes:
+            return next_vote(operation, now.view);
+        case Procedure::moves:
+        case Procedure::disk_moves:
+            return next_moves(operation, state.moving);
+        case Procedure::none:
+            break;
+    }
+    return std::nullopt;
+}
+
+// Looks at each node in hand, gives the orders that are due, and says in `step` what it waits for.
+// Returns true if none is in hand any more.
+bool follow_batch(Procedure procedure, Operation& operation, RuntimeState& state,
+                  const Situation& now, Step& step) {
+    switch (procedure) {
+        case Procedure::restarts:
+            return follow_nodes_in_hand(operation, restart_parts(state), now, step);
+        case Procedure::agents:
+            return follow_new_agent(operation, state.restarts.nodes, now, step);
+        case Procedure::settings:
+            return follow_new_settings(operation, settings_parts(state), now, step);
+        case Procedure::migration:
+            return follow_migration(operation, state.quorum, restart_parts(state), now, step);
+        case Procedure::votes:
+            return follow_vote(operation, state.quorum, state.restarts.nodes, now, step);
+        case Procedure::moves:
+            return follow_moves(operation, move_parts(state), now, step);
+        case Procedure::disk_moves:
+            return follow_moves_on_disks(operation, state.moving, state.progress.last, now, step);
+        case Procedure::none:
+            break;
+    }
+    return false;
+}
+
+void leave_out_the_gone(Operation& operation, const Situation& now) {
+    for (auto& node : operation.nodes) {
+        if (node.turn == Turn::waiting && find_node(now.view, node.name) == nullptr) {
+            leave_out(operation, node, now.wall, "it is no longer part of the cluster");
         }
-        if (node.epoch > now.epoch) {
-            step.fenced = true;
-            step.waits = {
-                {.code = "FENCED",
-                 .message = fmt::format(
-                     "another coordinator (epoch {}) now controls {}, so this one (epoch {}) has "
-                     "stopped sending commands; stop its process so that a new one can take over",
-                     node.epoch, node.name, now.epoch),
-                 .node = node.name}};
-            step.orders.clear();
-            return;
-        }
-        step.orders.push_back({.kind = OrderKind::claim,
-                               .node = node.name,
-                               .command_id = fmt::format("claim-{}", now.epoch),
-                               .incarnation = {},
-                               .reason = {},
-                               .partitions = {}});
-        const auto refused = attention.claims_refused.find(node.name);
-        step.waits.push_back(
-            {.code = "TAKING_OVER",
-             .message =
-                 fmt::format("this coordinator is taking control of {}{}", node.name,
-                             refused == attention.claims_refused.end()
-                                 ? ""
-                                 : (now.view.agentless ? ", but " : ", but the agent refuses: ") +
-                                       refused->second),
-             .node = node.name});
     }
 }
 
-void note_move_answer(MoveAttention& moving, const Order& order, const Result<OrderState>& answer,
-                      bool refused) {
-    const auto problem = answer ? std::string() : answer.error().message;
-    if (order.kind == OrderKind::move && !order.moves.empty() && order.moves.front().to.empty()) {
-        moving.cancel_problem = problem;
-    } else if (order.kind == OrderKind::move || order.kind == OrderKind::move_on_disks) {
-        moving.problem = refused ? problem : std::string();
-        moving.is_list_invalid = !answer && answer.error().code == "INVALID_REPLICA_ASSIGNMENT";
-    } else if (order.kind == OrderKind::limit || order.kind == OrderKind::limit_topics) {
-        const bool sets = order.limit > 0 || !order.throttled.empty();
-        moving.unanswered -= sets && (answer || refused) && moving.unanswered > 0 ? 1U : 0U;
-        if (!answer) {
-            moving.throttle_problem = problem;
-        } else if (order.kind == OrderKind::limit) {
-            moving.limits[order.broker] = order.limit;
-        } else {
-            moving.throttled = {order.throttled.begin(), order.throttled.end()};
-            moving.topics = order.throttled.empty() ? MoveAttention::Topics::free
-                                                    : MoveAttention::Topics::limited;
-        }
+void begin_batch(const Turns& turns, Operation& operation, RuntimeState& state,
+                 const Situation& now, Step& step) {
+    // A new agent takes nothing from the cluster, so it need not wait for earlier orders.
+    if (now.now < state.claims.quiet_from && operation.work.kind != OperationKind::agent_upgrade) {
+        step.waits.push_back(
+            {.code = "ORDERS_UNDER_WAY",
+             .message = "the coordinator has just started, for example because nodes were added, "
+                        "and waits up to 15 s for commands sent before that to expire"});
+    } else if (const auto batch = choose_batch(turns.procedure, operation, state, now, step)) {
+        take_in_hand(turns, *batch, operation, state.restarts.nodes, now);
+    }
+}
+
+// Whoever does not hear it runs by its own until the next document comes.
+void offer_to_all(const Operation& operation, RestartState& restarts, const Situation& now,
+                  Step& step) {
+    constexpr std::chrono::seconds kOfferedAgain{10};
+    const auto& document = operation.work.document;
+    if (restarts.offered && now.now - *restarts.offered < kOfferedAgain) {
+        return;
+    }
+    restarts.offered = now.now;
+    if (document.revision.empty()) {
+        return;
+    }
+    // A node that already runs this revision may still have an earlier offer for its next start.
+    for (const auto& node : now.view.nodes) {
+        step.orders.push_back(OfferOrder{.node = node.name, .document = document.text});
+    }
+}
+
+void take_turns(const Turns& turns, Operation& operation, RuntimeState& state, const Situation& now,
+                Step& step) {
+    if (turns.ends_jvm && turns.starts_failing_nodes && now.now >= state.claims.quiet_from) {
+        take_in_hand(turns, nodes_to_start(operation, now.view), operation, state.restarts.nodes,
+                     now);
+    }
+    if (!follow_batch(turns.procedure, operation, state, now, step)) {
+        return;
+    }
+    leave_out_the_gone(operation, now);
+    const bool had_turns = std::ranges::find(operation.nodes, Turn::waiting,
+                                             &OperationNode::turn) == operation.nodes.end();
+    if (had_turns && turns.ends_jvm && operation.work.kind != OperationKind::migrate &&
+        (waits_for_restarted_node(operation, now, step) ||
+         waits_for_clients(operation, state.clients, now, step))) {
+        apply(operation, OperationEvent::idle, now.wall, {});
+        return;
+    }
+    if (had_turns && operation.moves.later > 0) {
+        step.waits.push_back({.code = "NEXT_ROUND", .message = "the next round is being planned"});
+        apply(operation, OperationEvent::idle, now.wall, {});
+        return;
+    }
+    if (had_turns) {
+        offer_to_all(operation, state.restarts, now, step);
+    }
+    if (had_turns && operation.work.document.later.empty()) {
+        apply(operation, OperationEvent::complete, now.wall, {});
+    } else if (had_turns) {
+        begin_next_document(operation, now, step);
+        apply(operation, OperationEvent::idle, now.wall, {});
+    } else if (!apply(operation, OperationEvent::idle, now.wall, {})) {
+        state.restarts.offered.reset();
+        begin_batch(turns, operation, state, now, step);
+    }
+    if (acts(operation.state)) {
+        follow_batch(turns.procedure, operation, state, now, step);
     }
 }
 
 }  // namespace
 
-std::string_view to_string(OrderKind kind) {
-    return kOrders.at(static_cast<std::size_t>(kind));
-}
-
-std::string_view to_string(NodePhase phase) {
-    return kPhases.at(static_cast<std::size_t>(phase));
-}
-
-NodePhase phase_of(Turn turn) {
-    return turn == Turn::waiting ? NodePhase::waiting
-           : turn == Turn::done  ? NodePhase::done
-                                 : NodePhase::stopping;
-}
-
-std::uint64_t take_charge(Attention& attention, const ClusterView& view, std::uint64_t kept,
-                          SteadyTime now) {
-    std::uint64_t seen = 0;
-    for (const auto& node : view.nodes) {
-        seen = std::max(seen, node.epoch);
-    }
-    if (seen > 0) {
-        attention.quiet_from = now + kOrderObeyed;
-    }
-    return std::max(kept, seen) + 1;
-}
-
-Step advance(Operation& operation, Attention& attention, const Situation& situation) {
+Step advance(Operation& operation, RuntimeState& state, const Situation& situation) {
     Step step;
     if (acts(operation.state)) {
         const auto& turns = row_of(operation.work.kind).turns;
         if (turns.is_felt()) {
             note_waits(operation, situation.view);
         }
-        note_stage(operation, attention, situation.now);
-        claim_agents(attention, situation, step);
-        if (step.waits.empty()) {
-            restore_replica_orders(operation, attention.reorders, situation, step.orders);
-            take_turns(turns, operation, attention, situation, step);
+        if (!state.progress.operation.empty() && state.progress.operation != operation.id) {
+            state.moving = {};  // this operation began before the runner had rested
         }
-        watch_progress(operation, attention, situation, step);
+        note_stage(operation, state.progress, situation.now);
+        claim_agents(state.claims, situation, step);
+        if (step.waits.empty()) {
+            if (auto restore =
+                    restore_replica_orders(operation, state.leaders.reorders, situation)) {
+                step.orders.emplace_back(*std::move(restore));
+            }
+            take_turns(turns, operation, state, situation, step);
+        }
+        watch_progress(operation, state.progress, state.restarts.nodes, state.moving, situation,
+                       step);
         if (turns.is_felt() && !step.fenced) {
-            keep_canaries(attention, situation, step);
+            keep_canaries(state.canaries, situation, step);
         }
     }
     for (std::size_t i = step.phases.size(); i < operation.nodes.size(); ++i) {
         step.phases.push_back(phase_of(operation.nodes[i].turn));
     }
     return step;
-}
-
-void note_answer(Attention& attention, const Order& order, const Result<OrderState>& answer,
-                 std::chrono::milliseconds took) {
-    const bool refused = !answer && answer.error().kind != ErrorKind::unreachable &&
-                         answer.error().kind != ErrorKind::timed_out;
-    if (order.kind == OrderKind::claim) {
-        attention.claims_refused.erase(order.node);
-        if (refused) {
-            attention.claims_refused[order.node] = answer.error().message;
-        }
-    }
-    if (!order.controllers.empty() || order.kind == OrderKind::stop) {
-        attention.quorum.problem = answer ? std::string() : answer.error().message;
-        attention.quorum.is_handed_back = answer && order.kind == OrderKind::hand_back;
-    }
-    note_move_answer(attention.moving, order, answer, refused);
-    if (order.kind == OrderKind::move && (answer || answer.error().kind == ErrorKind::timed_out)) {
-        attention.moving.request.note_request(order.moves.size(), took);
-    }
-    const auto node = attention.nodes.find(order.node);
-    if (order.kind == OrderKind::store_settings) {
-        attention.stored_settings.is_done = answer.has_value();
-        attention.stored_settings.problem = answer ? "" : answer.error().message;
-    }
-    if ((order.kind == OrderKind::set || order.kind == OrderKind::try_settings) &&
-        node != attention.nodes.end()) {
-        node->second.has_settings = answer == OrderState::done;
-        node->second.settings_refusal = refused ? answer.error().message : "";
-    }
-    const bool is_for_turn =
-        order.kind == OrderKind::restart || order.kind == OrderKind::upgrade_agent;
-    if (!is_for_turn || node == attention.nodes.end()) {
-        return;
-    }
-    node->second.disobeys =
-        refused &&
-        std::ranges::find(kNoRemedyButAPerson, answer.error().code) != kNoRemedyButAPerson.end();
-    node->second.would_not_start = refused && answer.error().code == kCannotStartAgain;
-    if (answer) {
-        node->second.taken = true;
-        node->second.obeyed = *answer == OrderState::done;
-    } else if (refused && answer.error().code != "WRONG_INCARNATION") {
-        // Else another JVM runs already, as the next report will tell.
-        node->second.refusal = answer.error().message;
-    }
 }
 
 }  // namespace ballast::coordinator

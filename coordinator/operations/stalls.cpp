@@ -12,6 +12,7 @@
 #include "common/document/migration.hpp"
 #include "coordinator/operations/clients/client_check.hpp"
 #include "coordinator/operations/kinds.hpp"
+#include "coordinator/operations/moves/move_state.hpp"
 #include "coordinator/plan/evidence.hpp"
 
 namespace ballast::coordinator {
@@ -41,7 +42,7 @@ std::string reasons_of(const Step& step) {
 }
 
 // There are only so many of them, so a node that fails again and again soon shows no new one.
-std::vector<std::string> milestones_of(const Operation& operation, const Attention& attention,
+std::vector<std::string> milestones_of(const Operation& operation, const NodesInHand& nodes,
                                        const ClusterView& view, const Step& step) {
     std::vector<std::string> reached{fmt::format("moved {}", step.moved.partitions_done),
                                      fmt::format("behind {}", step.catching_up.count),
@@ -52,11 +53,10 @@ std::vector<std::string> milestones_of(const Operation& operation, const Attenti
     for (const auto& node : operation.nodes) {
         const auto* const seen = find_node(view, node.name);
         if (node.turn == Turn::in_hand && seen != nullptr) {
-            const auto known = attention.nodes.find(node.name);
-            reached.push_back(
-                fmt::format("{} {} {} {} {}", node.name, seen->state, seen->code,
-                            seen->incarnation == node.incarnation,
-                            known == attention.nodes.end() ? 0 : known->second.recovered));
+            const auto known = nodes.find(node.name);
+            reached.push_back(fmt::format("{} {} {} {} {}", node.name, seen->state, seen->code,
+                                          seen->incarnation == node.incarnation,
+                                          known == nodes.end() ? 0 : known->second.recovered));
         }
     }
     return reached;
@@ -106,11 +106,7 @@ std::string remains_of(const Operation& operation, const Step& step) {
 
 }  // namespace
 
-void note_stage(const Operation& operation, Attention& attention, SteadyTime now) {
-    auto& progress = attention.progress;
-    if (!progress.operation.empty() && progress.operation != operation.id) {
-        attention.moving = {};  // this operation began before the runner had rested
-    }
+void note_stage(const Operation& operation, ProgressState& progress, SteadyTime now) {
     auto stage = fmt::format("{} {} {}", to_string(operation.state), operation.work.document.step,
                              std::ranges::count(operation.nodes, Turn::done, &OperationNode::turn));
     if (progress.operation != operation.id || progress.stage != stage) {
@@ -118,20 +114,23 @@ void note_stage(const Operation& operation, Attention& attention, SteadyTime now
     }
 }
 
-void watch_progress(Operation& operation, Attention& attention, const Situation& now, Step& step) {
+void watch_progress(Operation& operation, ProgressState& progress, const NodesInHand& nodes,
+                    MoveState& moving, const Situation& now, Step& step) {
     if (!acts(operation.state)) {
         return;
     }
-    note_stage(operation, attention, now.now);
-    auto& progress = attention.progress;
-    bool advanced = std::exchange(progress.gains, attention.moving.gains) != attention.moving.gains;
-    for (auto& milestone : milestones_of(operation, attention, now.view, step)) {
+    note_stage(operation, progress, now.now);
+    if (step.has_progressed) {
+        progress.last = now.now;
+    }
+    bool advanced = std::exchange(progress.gains, moving.gains) != moving.gains;
+    for (auto& milestone : milestones_of(operation, nodes, now.view, step)) {
         advanced = progress.milestones.insert(std::move(milestone)).second || advanced;
     }
     if (advanced) {
         progress.last = now.now;
-        if (!attention.moving.abandoned) {
-            attention.moving.failures.clear();
+        if (!moving.abandoned) {
+            moving.failures.clear();
         }
     }
     const auto idle = now.now - progress.last;

@@ -3,8 +3,12 @@
 #pragma once
 
 #include <chrono>
+#include <cstdint>
+#include <set>
+#include <string>
 
-#include "coordinator/operations/advance.hpp"
+#include "coordinator/operations/restarts/restart_state.hpp"
+#include "coordinator/operations/step.hpp"
 #include "coordinator/plan/health/planned_restarts.hpp"
 
 namespace ballast::coordinator {
@@ -19,11 +23,22 @@ constexpr std::chrono::seconds kCancelEnds{90};
 // The code of a cancelled operation whose message names what it left undone.
 inline constexpr const char* kCancelIncomplete = "CANCEL_INCOMPLETE";
 
+struct MoveState;
+
+struct ProgressState {
+    std::string operation;
+    std::string stage;
+    std::set<std::string> milestones;  // reached in this stage
+    std::uint64_t gains = 0;
+    SteadyTime last{};
+};
+
 // Called before a step. Another state, document or finished node counts as progress.
-void note_stage(const Operation& operation, Attention& attention, SteadyTime now);
+void note_stage(const Operation& operation, ProgressState& progress, SteadyTime now);
 
 // Called after a step. Adds NO_PROGRESS to its waits, or ends a cancel.
-void watch_progress(Operation& operation, Attention& attention, const Situation& now, Step& step);
+void watch_progress(Operation& operation, ProgressState& progress, const NodesInHand& nodes,
+                    MoveState& moving, const Situation& now, Step& step);
 
 // Ends a cancel with a message that says what remains and why.
 void end_incomplete_cancel(Operation& operation, WallTime at, const Step& step);

@@ -2,12 +2,25 @@
 // each is ordered, and when it is back, is its parameter. Pure.
 #pragma once
 
-#include <optional>
+#include <cstdint>
 #include <string_view>
 
-#include "coordinator/operations/advance.hpp"
+#include "coordinator/operations/restarts/restart_state.hpp"
+#include "coordinator/operations/step.hpp"
 
 namespace ballast::coordinator {
+
+// How a kind of operation chooses its batches and follows them. advance.cpp calls the functions.
+enum class Procedure : std::uint8_t {
+    none,
+    restarts,
+    agents,
+    settings,
+    migration,
+    votes,
+    moves,
+    disk_moves
+};
 
 struct Turns {
     std::string_view one;      // "kafka-1 restarts"
@@ -17,24 +30,14 @@ struct Turns {
     // Of a node that does not come back: until a person has looked nothing else is touched, or the
     // operation is over.
     OperationEvent first_failure = OperationEvent::lost;
-    // Who is next, by fresh facts. Empty: `step` says what it waits for.
-    std::optional<Batch> (*choose)(Operation& operation, Attention& attention, const Situation& now,
-                                   Step& step) = nullptr;
-    // Looks at each node in hand, gives the orders that are due, and says in `step` what it waits
-    // for. True where none is in hand (any more).
-    bool (*follow)(Operation& operation, Attention& attention, const Situation& now,
-                   Step& step) = nullptr;
-
+    Procedure procedure = Procedure::none;
     bool starts_failing_nodes = false;  // Its change may repair them.
 
     // Clients are asked what they feel.
     bool is_felt() const { return ends_jvm || loads_nodes; }
 };
 
-void take_in_hand(const Turns& turns, const Batch& batch, Operation& operation,
-                  Attention& attention, const Situation& now);
-
-void take_turns(const Turns& turns, Operation& operation, Attention& attention,
-                const Situation& now, Step& step);
+void take_in_hand(const Turns& turns, const Batch& batch, Operation& operation, NodesInHand& nodes,
+                  const Situation& now);
 
 }  // namespace ballast::coordinator

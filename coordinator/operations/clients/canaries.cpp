@@ -40,47 +40,42 @@ std::vector<const NodeView*> brokers_without_canary(const ClusterView& view) {
 
 // A record that nobody acknowledges at all is never usual: what is taken for usual stays below the
 // calm between two batches, in which such a one would be seen.
-void learn_what_is_usual(Operation& operation, Attention& attention, const Situation& now) {
+void learn_what_is_usual(Operation& operation, CanaryState& canaries, const Situation& now) {
     constexpr std::chrono::milliseconds kNeverUsual{2500};
     static_assert(kNeverUsual * 3 / 2 < kCalm);
     const auto wait = *find_longest_wait(now.view)->clients_wait;
-    if (!attention.learns_since) {
-        attention.learns_since = now.now;
-        attention.longest_wait = wait;
+    if (!canaries.learns_since) {
+        canaries.learns_since = now.now;
+        canaries.longest_wait = wait;
     }
-    attention.longest_wait = std::max(attention.longest_wait, wait);
+    canaries.longest_wait = std::max(canaries.longest_wait, wait);
     const bool is_first = !has_begun(operation) && operation.work.document.step == 1;
-    if (now.now - *attention.learns_since < (is_first ? kLearnsFirst : kLearns)) {
+    if (now.now - *canaries.learns_since < (is_first ? kLearnsFirst : kLearns)) {
         return;
     }
-    attention.learns_since.reset();
-    if (attention.longest_wait < kNeverUsual) {
-        attention.clients_may_wait = attention.longest_wait * 3 / 2;
+    canaries.learns_since.reset();
+    if (canaries.longest_wait < kNeverUsual) {
+        canaries.clients_may_wait = canaries.longest_wait * 3 / 2;
         operation.tell(now.wall,
                        fmt::format("canary writes waited up to {:.1f} s while no node was "
                                    "restarting; this latency is treated as normal for the cluster",
-                                   std::chrono::duration<double>(attention.longest_wait).count()));
+                                   std::chrono::duration<double>(canaries.longest_wait).count()));
     }
 }
 
 }  // namespace
 
-void keep_canaries(Attention& attention, const Situation& now, Step& step) {
-    if (now.now - attention.canaries < kAgain) {
+void keep_canaries(CanaryState& canaries, const Situation& now, Step& step) {
+    if (now.now - canaries.ordered < kAgain) {
         return;
     }
-    attention.canaries = now.now;
-    attention.canaries_since = attention.canaries_since.value_or(now.now);
+    canaries.ordered = now.now;
+    canaries.first_ordered = canaries.first_ordered.value_or(now.now);
     for (const auto& node : now.view.nodes) {
         // One that does not run for long would only tell that its own partition is offline.
         if (node.role == Role::kafka && is_fresh(now.view, node.heard) &&
             node.intent != "stopped" && node.state != node_state::kHeld) {
-            step.orders.push_back({.kind = OrderKind::canary,
-                                   .node = node.name,
-                                   .command_id = {},
-                                   .incarnation = {},
-                                   .reason = {},
-                                   .partitions = {}});
+            step.orders.push_back(CanaryOrder{.node = node.name});
         }
     }
 }
@@ -94,10 +89,9 @@ void note_waits(Operation& operation, const ClusterView& view) {
     }
 }
 
-std::optional<Blocker> clients_object(Operation& operation, Attention& attention,
-                                      const Situation& now) {
-    const bool may_start =
-        !attention.canaries_since || now.now - *attention.canaries_since < kStart;
+std::optional<Blocker> clients_object(Operation& operation, CanaryState& canaries,
+                                      SteadyTime last_election, const Situation& now) {
+    const bool may_start = !canaries.first_ordered || now.now - *canaries.first_ordered < kStart;
     if (const auto blind = brokers_without_canary(now.view); !blind.empty() && may_start) {
         return Blocker{
             .code = "CANARY_STARTS",
@@ -105,19 +99,19 @@ std::optional<Blocker> clients_object(Operation& operation, Attention& attention
                                    blind.front()->name),
             .node = blind.front()->name};
     }
-    if (auto blocker = clients_waiting(now.view, attention.clients_may_wait)) {
-        if (now.now - attention.clients_waited > kCalm) {
-            attention.learns_since.reset();  // what passes is not usual
+    if (auto blocker = clients_waiting(now.view, canaries.clients_may_wait)) {
+        if (now.now - canaries.clients_waited > kCalm) {
+            canaries.learns_since.reset();  // what passes is not usual
         }
-        attention.clients_waited = now.now;
-        learn_what_is_usual(operation, attention, now);
+        canaries.clients_waited = now.now;
+        learn_what_is_usual(operation, canaries, now);
         return blocker;
     }
     // A stall that the last election has caused needs this long to show in the canaries.
-    const auto shows = std::min<std::chrono::milliseconds>(attention.clients_may_wait * 2, kCalm);
+    const auto shows = std::min<std::chrono::milliseconds>(canaries.clients_may_wait * 2, kCalm);
     const auto calm =
-        std::clamp<std::chrono::milliseconds>(attention.longest_wait * 2, shows, kCalm);
-    if (now.now - attention.elected <= shows || now.now - attention.clients_waited < calm) {
+        std::clamp<std::chrono::milliseconds>(canaries.longest_wait * 2, shows, kCalm);
+    if (now.now - last_election <= shows || now.now - canaries.clients_waited < calm) {
         return Blocker{.code = "CLIENTS_REST", .message = "pausing to let clients recover"};
     }
     return std::nullopt;

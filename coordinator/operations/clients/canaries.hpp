@@ -1,21 +1,36 @@
 // What the brokers' canaries tell during an operation, and what that holds up. Pure.
 #pragma once
 
+#include <chrono>
 #include <optional>
 
-#include "coordinator/operations/advance.hpp"
+#include "coordinator/operations/step.hpp"
 
 namespace ballast::coordinator {
 
+// A canary's record may wait this long before it holds anything up, unless more proves normal.
+constexpr std::chrono::milliseconds kClientsMayWait{500};
+
+struct CanaryState {
+    SteadyTime ordered{};  // last
+    std::optional<SteadyTime> first_ordered;
+    SteadyTime clients_waited{};  // when that was seen last between two batches
+    // What clients wait while nothing is restarted does not hold a roll for ever: learnt between
+    // two batches, from the longest wait since the first that was too long.
+    std::chrono::milliseconds clients_may_wait = kClientsMayWait;
+    std::optional<SteadyTime> learns_since;
+    std::chrono::milliseconds longest_wait{0};
+};
+
 // Orders them for as long as the operation acts.
-void keep_canaries(Attention& attention, const Situation& now, Step& step);
+void keep_canaries(CanaryState& canaries, const Situation& now, Step& step);
 
 // Keeps the longest wait in the operation.
 void note_waits(Operation& operation, const ClusterView& view);
 
 // Why the next batch does not begin yet for clients' sake; empty: it may.
-std::optional<Blocker> clients_object(Operation& operation, Attention& attention,
-                                      const Situation& now);
+std::optional<Blocker> clients_object(Operation& operation, CanaryState& canaries,
+                                      SteadyTime last_election, const Situation& now);
 
 // Before the first batch: says of whose clients nothing is known.
 void tell_blind_spots(Operation& operation, const Situation& now);

@@ -238,9 +238,9 @@ void halt_for_clients(Operation& operation, WallTime at, const std::string& fail
 
 }  // namespace
 
-void begin_client_check(Operation& operation, Attention& attention, const ClusterView& view,
+void begin_client_check(Operation& operation, ClientWatch& watch, const ClusterView& view,
                         std::string_view changed) {
-    attention.clients = {};
+    watch = {};
     operation.clients.has_passed = false;
     auto& earlier = operation.clients.earlier;
     ErrorCounts recent;
@@ -299,8 +299,7 @@ ClientVerdict judge_trial(Operation& operation, ClientWatch& watch, const Situat
     return verdict;
 }
 
-bool waits_for_clients(Operation& operation, Attention& attention, const Situation& now,
-                       Step& step) {
+bool waits_for_clients(Operation& operation, ClientWatch& watch, const Situation& now, Step& step) {
     const auto& document = operation.work.document;
     if (operation.work.kind != OperationKind::apply || document.rollout.is_repair ||
         operation.state != OperationState::running || operation.clients.has_passed) {
@@ -326,7 +325,7 @@ bool waits_for_clients(Operation& operation, Attention& attention, const Situati
     if (changed.empty()) {
         return false;
     }
-    const auto verdict = judge_clients(operation, attention.clients, now, changed,
+    const auto verdict = judge_clients(operation, watch, now, changed,
                                        restarted.size() == 1 ? kFirstWatch : kLaterWatch);
     if (verdict.outcome == Outcome::failed) {
         halt_for_clients(

@@ -5,7 +5,7 @@
 #include <span>
 #include <string>
 
-#include "coordinator/operations/advance.hpp"
+#include "coordinator/operations/step.hpp"
 
 namespace ballast::coordinator {
 
@@ -13,7 +13,7 @@ inline constexpr const char* kClientErrors = "CLIENT_ERRORS";
 
 // Call this just before more brokers get a change. `changed` names a trial's broker, whose errors
 // are no excuse for theirs.
-void begin_client_check(Operation& operation, Attention& attention, const ClusterView& view,
+void begin_client_check(Operation& operation, ClientWatch& watch, const ClusterView& view,
                         std::string_view changed = {});
 
 struct ClientVerdict {
@@ -29,8 +29,7 @@ ClientVerdict judge_trial(Operation& operation, ClientWatch& watch, const Situat
 
 // Judges the brokers that a rolling change has restarted last. It returns true if the operation
 // must not go on.
-bool waits_for_clients(Operation& operation, Attention& attention, const Situation& now,
-                       Step& step);
+bool waits_for_clients(Operation& operation, ClientWatch& watch, const Situation& now, Step& step);
 
 // The errors for which earlier operations were stopped, and that their changes may have caused.
 ErrorKeys find_suspect_errors(const std::deque<Operation>& operations, const ClusterView& view,

@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 #include <algorithm>
 #include <ranges>
+#include "coordinator/operations/clients/canaries.hpp"
 #include "coordinator/operations/drains/drain_survey.hpp"
 #include "coordinator/operations/leaders/handover.hpp"
 #include "coordinator/operations/leaders/leaders_return.hpp"
@@ -108,9 +109,8 @@ bool send_corrections(const std::vector<DrainCorrection>& corrections, DrainWatc
         }
     }
     if (const auto sorted = moves | std::views::values; !sorted.empty()) {
-        step.orders.push_back({.kind = OrderKind::reorder,
-                               .node = controller.name,
-                               .moves = {sorted.begin(), sorted.end()}});
+        step.orders.push_back(
+            ReorderOrder{.node = controller.name, .moves = {sorted.begin(), sorted.end()}});
     }
     if (!elected.empty()) {
         order_elections(table, elected, controller, step);
@@ -143,7 +143,7 @@ void end_drain(Drain& drain, const std::string& problem) {
 }
 
 LeadersReturn return_own_leaders(const Drain& drain, const OperationBook& book,
-                                 Attention& attention, const Situation& now, Step& step) {
+                                 LeaderState& leaders, const Situation& now, Step& step) {
     const auto restarting = planned_restarts(book.worker()).nodes;
     std::vector<std::size_t> away;
     for (const auto& [id, name] : drain.brokers) {
@@ -151,7 +151,7 @@ LeadersReturn return_own_leaders(const Drain& drain, const OperationBook& book,
             std::ranges::copy(led_by_others(now.view.kafka, id), std::back_inserter(away));
         }
     }
-    return return_leaders(std::move(away), attention, now, step);
+    return return_leaders(std::move(away), leaders, kClientsMayWait, now, step);
 }
 
 DrainWatch::Progress& progress_of(const Drain& drain, DrainWatch& watch, SteadyTime now) {

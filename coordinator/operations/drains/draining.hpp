@@ -6,8 +6,9 @@
 #include <map>
 #include <optional>
 #include <string>
-#include "coordinator/operations/advance.hpp"
 #include "coordinator/operations/drains/drained_brokers.hpp"
+#include "coordinator/operations/leaders/leader_state.hpp"
+#include "coordinator/operations/step.hpp"
 
 namespace ballast::coordinator {
 
@@ -21,7 +22,7 @@ struct DrainWatch {
         std::optional<std::pair<DrainPhase, bool>> stage;  // and whether it moved leaders
         std::size_t least_pending = 0;
         SteadyTime last{};
-        Attention leaders;
+        LeaderState leaders;
         std::map<std::string, SteadyTime> unneeded;  // since when, for each original order
     };
     struct Basis {

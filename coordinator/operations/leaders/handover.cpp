@@ -44,7 +44,7 @@ std::size_t kafkas_successor(const PartitionView& partition) {
 }
 
 std::vector<Election> find_successions(const Operation& operation, const ClusterView& view,
-                                       const HandoverAttention& progress) {
+                                       const HandoverState& progress) {
     const auto& table = view.kafka.partitions;
     const auto leaving = brokers_in_turn(operation, view);
     const Successors successors(view, &operation);
@@ -116,7 +116,7 @@ std::optional<std::size_t> Successors::find(const PartitionView& partition) cons
     return std::nullopt;
 }
 
-void note_traffic(HandoverAttention& handover, const ClusterView& view,
+void note_traffic(HandoverState& handover, const ClusterView& view,
                   const std::vector<std::string>& asked, const BusyTopics& busy) {
     const auto& table = view.kafka.partitions;
     std::map<std::int32_t, std::string> names;
@@ -147,7 +147,7 @@ void note_traffic(HandoverAttention& handover, const ClusterView& view,
     }
 }
 
-bool is_idle(const HandoverAttention& handover, const PartitionTable& table, std::size_t place) {
+bool is_idle(const HandoverState& handover, const PartitionTable& table, std::size_t place) {
     return handover.idle_topics.contains(table.topics()[table.at(place).topic].name);
 }
 
@@ -155,9 +155,9 @@ std::size_t handed_over_at_once(std::size_t partitions) {
     return std::max(kLeastAtOnce, partitions / kMostSteps);
 }
 
-bool hand_over_leaders(Operation& operation, Attention& attention, const Situation& now,
+bool hand_over_leaders(Operation& operation, LeaderState& leaders, const Situation& now,
                        Step& step) {
-    auto& progress = attention.handover;
+    auto& progress = leaders.handover;
     const auto& batch =
         std::ranges::find(operation.nodes, Turn::in_hand, &OperationNode::turn)->command_id;
     if (progress.batch != batch) {
@@ -186,13 +186,13 @@ bool hand_over_leaders(Operation& operation, Attention& attention, const Situati
             progress.tried.insert(table.name(one.place));
         }
         if (auto moves = journal_reorders(next, table, operation.handover); !moves.empty()) {
-            attention.reorders.since = now.now;
+            leaders.reorders.since = now.now;
             step.orders.push_back(
-                {.kind = OrderKind::reorder, .node = controller->name, .moves = std::move(moves)});
+                ReorderOrder{.node = controller->name, .moves = std::move(moves)});
         }
         order_elections(table, next, *controller, step);
         progress.ordered = now.now;
-        attention.progress.last = now.now;
+        step.has_progressed = true;
     }
     step.waits.push_back(
         {.code = "HANDING_OVER", .message = "moving partition leadership to other brokers"});

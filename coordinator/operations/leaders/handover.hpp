@@ -3,7 +3,8 @@
 // replica is put first and a preferred election follows. Pure.
 #pragma once
 
-#include "coordinator/operations/advance.hpp"
+#include "coordinator/operations/leaders/leader_state.hpp"
+#include "coordinator/operations/step.hpp"
 #include "coordinator/plan/min_isr.hpp"
 #include "coordinator/plan/stops/partition_rule.hpp"
 
@@ -12,17 +13,17 @@ namespace ballast::coordinator {
 // Takes the next step for the brokers whose turn it is. It returns true once every busy partition
 // has had one attempt. It never blocks a restart for long: the controlled shutdown moves what is
 // left.
-bool hand_over_leaders(Operation& operation, Attention& attention, const Situation& now,
+bool hand_over_leaders(Operation& operation, LeaderState& leaders, const Situation& now,
                        Step& step);
 
 // The busy topics of each broker that has reported them, by node name.
 using BusyTopics = std::map<std::string, std::set<std::string>>;
 
 // Takes the answers to Step::traffic_wanted.
-void note_traffic(HandoverAttention& handover, const ClusterView& view,
+void note_traffic(HandoverState& handover, const ClusterView& view,
                   const std::vector<std::string>& asked, const BusyTopics& busy);
 
-bool is_idle(const HandoverAttention& handover, const PartitionTable& table, std::size_t place);
+bool is_idle(const HandoverState& handover, const PartitionTable& table, std::size_t place);
 
 // Chooses the leader that Kafka would elect, but none that is drained or is being restarted.
 class Successors {

@@ -48,12 +48,12 @@ std::vector<std::size_t> leaders_away(const Operation& operation, const ClusterV
 // them, and no client waits for it.
 std::vector<std::size_t> next_to_return(const PartitionTable& table,
                                         const std::vector<std::size_t>& away,
-                                        Attention& attention) {
-    auto& handover = attention.handover;
+                                        LeaderState& leaders) {
+    auto& handover = leaders.handover;
     std::vector<std::size_t> next;
     std::size_t idle = 0;
     for (const auto place : away) {
-        if (attention.elections == 0 && is_canary(table, place)) {
+        if (leaders.elections == 0 && is_canary(table, place)) {
             next.push_back(place);
         } else if (idle < kIdleAtOnce && is_idle(handover, table, place) &&
                    handover.tried.insert(table.name(place)).second) {
@@ -63,10 +63,10 @@ std::vector<std::size_t> next_to_return(const PartitionTable& table,
         }
     }
     if (!next.empty()) {
-        attention.elections = std::max<std::size_t>(attention.elections, 1);
+        leaders.elections = std::max<std::size_t>(leaders.elections, 1);
         return next;
     }
-    const auto step = std::min(attention.elections++, kElectedAtOnce.size() - 1);
+    const auto step = std::min(leaders.elections++, kElectedAtOnce.size() - 1);
     next = away;
     const auto most = std::min(next.size(), kElectedAtOnce.at(step));
     if (!handover.idle_topics.empty()) {
@@ -98,21 +98,21 @@ const NodeView* loading_leader(const std::vector<std::size_t>& away, const Clust
 }
 
 // The next ones once the metadata tell of the last ones.
-void elect(const std::vector<std::size_t>& away, Attention& attention, const Situation& now,
+void elect(const std::vector<std::size_t>& away, LeaderState& leaders, const Situation& now,
            Step& step) {
     const auto& kafka = now.view.kafka;
     const auto* const controller = way_to_controller(now.view);
-    if (now.now - attention.handover.began > kIdleFor) {
-        attention.handover.idle_topics.clear();
+    if (now.now - leaders.handover.began > kIdleFor) {
+        leaders.handover.idle_topics.clear();
     }
-    const bool is_warm = attention.elections != 1 || now.now - attention.elected >= kWarmUp;
-    if (controller == nullptr || std::max(kafka.taken, kafka.followed) <= attention.elected ||
+    const bool is_warm = leaders.elections != 1 || now.now - leaders.elected >= kWarmUp;
+    if (controller == nullptr || std::max(kafka.taken, kafka.followed) <= leaders.elected ||
         !is_warm) {
         return;
     }
-    attention.elected = now.now;
+    leaders.elected = now.now;
     std::vector<Election> elections;
-    for (const auto place : next_to_return(kafka.partitions, away, attention)) {
+    for (const auto place : next_to_return(kafka.partitions, away, leaders)) {
         elections.push_back({.place = place});
     }
     order_elections(kafka.partitions, elections, *controller, step);
@@ -120,37 +120,38 @@ void elect(const std::vector<std::size_t>& away, Attention& attention, const Sit
 
 }  // namespace
 
-LeadersReturn return_leaders(std::vector<std::size_t> away, Attention& attention,
-                             const Situation& now, Step& step) {
+LeadersReturn return_leaders(std::vector<std::size_t> away, LeaderState& leaders,
+                             std::chrono::milliseconds clients_may_wait, const Situation& now,
+                             Step& step) {
     const auto& table = now.view.kafka.partitions;
     std::erase_if(away, [&](std::size_t place) {
         return now.view.own.drained.contains(table.brokers()[table.replicas(place).front()]) &&
                !is_canary(table, place);
     });
-    const auto before = std::exchange(attention.leaders_away, away.size());
+    const auto before = std::exchange(leaders.away, away.size());
     step.leaders_away = away.size();
     if (away.empty()) {
         return LeadersReturn::done;
     }
     // A broker that has taken this many at once needs neither a warm-up nor smaller steps.
     if (before >= away.size() + kElectedAtOnce[kWarmStep]) {
-        attention.elections = std::max(attention.elections, kWarmStep);
+        leaders.elections = std::max(leaders.elections, kWarmStep);
     }
     // Each move costs clients a moment: not while they still wait because of the last one.
-    auto blocker = clients_waiting(now.view, attention.clients_may_wait);
+    auto blocker = clients_waiting(now.view, clients_may_wait);
     if (before == 0 || away.size() < before) {
-        attention.leaders_moved = now.now;
+        leaders.moved = now.now;
     }
-    if (blocker && now.now - attention.leaders_moved < kPatienceWithClients) {
-        attention.leaders_excused = now.now;
+    if (blocker && now.now - leaders.moved < kPatienceWithClients) {
+        leaders.excused = now.now;
     }
     if (const auto* const loading = loading_leader(away, now.view)) {
-        attention.leaders_excused = now.now;  // Its agent limits this wait.
+        leaders.excused = now.now;  // Its agent limits this wait.
         blocker = Blocker{.code = agent_api::kRemoteIndexLoading,
                           .message = loading->name + " is loading the index of tiered storage",
                           .node = loading->name};
     }
-    if (now.now - std::max(attention.leaders_moved, attention.leaders_excused) >= kPatience) {
+    if (now.now - std::max(leaders.moved, leaders.excused) >= kPatience) {
         return LeadersReturn::given_up;
     }
     step.waits.push_back({.code = "LEADERS_AWAY",
@@ -159,15 +160,16 @@ LeadersReturn return_leaders(std::vector<std::size_t> away, Attention& attention
     if (blocker) {
         step.waits.push_back(*std::move(blocker));
     } else {
-        elect(away, attention, now, step);
+        elect(away, leaders, now, step);
     }
     return LeadersReturn::under_way;
 }
 
-bool leaders_are_back(Operation& operation, Attention& attention, const Situation& now,
+bool leaders_are_back(Operation& operation, LeaderState& leaders,
+                      std::chrono::milliseconds clients_may_wait, const Situation& now,
                       Step& step) {
     const auto away = leaders_away(operation, now.view);
-    const auto result = return_leaders(away, attention, now, step);
+    const auto result = return_leaders(away, leaders, clients_may_wait, now, step);
     if (result == LeadersReturn::given_up) {
         operation.tell(now.wall, fmt::format("{} did not return to the preferred leader",
                                              counted(away.size(), "partition")));
@@ -188,7 +190,7 @@ void order_elections(const PartitionTable& table, const std::vector<Election>& e
         by_leader[broker].push_back(place);
     }
     step.orders.push_back(
-        {.kind = OrderKind::elect, .node = controller.name, .partitions = by_topic(table, all)});
+        ElectionOrder{.node = controller.name, .partitions = by_topic(table, all)});
     for (const auto& [broker, places] : by_leader) {
         step.elected[broker] = by_topic(table, places);
     }

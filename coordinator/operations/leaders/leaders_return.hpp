@@ -1,11 +1,13 @@
 // The end of a broker's restart: it leads again what it should. Pure.
 #pragma once
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <vector>
 
-#include "coordinator/operations/advance.hpp"
+#include "coordinator/operations/leaders/leader_state.hpp"
+#include "coordinator/operations/step.hpp"
 
 namespace ballast::coordinator {
 
@@ -14,11 +16,13 @@ enum class LeadersReturn : std::uint8_t { done, under_way, given_up };
 // Orders the next of these partitions' preferred leaders back, as few at a time as clients do not
 // notice; says in `step` how many are missing. Given up are those that do not come for a minute.
 // No leader returns to a drained broker.
-LeadersReturn return_leaders(std::vector<std::size_t> away, Attention& attention,
-                             const Situation& now, Step& step);
+LeadersReturn return_leaders(std::vector<std::size_t> away, LeaderState& leaders,
+                             std::chrono::milliseconds clients_may_wait, const Situation& now,
+                             Step& step);
 
 // The same for the brokers in hand. True when none is missing, or when they do not come.
-bool leaders_are_back(Operation& operation, Attention& attention, const Situation& now, Step& step);
+bool leaders_are_back(Operation& operation, LeaderState& leaders,
+                      std::chrono::milliseconds clients_may_wait, const Situation& now, Step& step);
 
 struct Election {
     std::size_t place = 0;

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "common/base/plural.hpp"
+#include "coordinator/operations/clients/canaries.hpp"
 #include "coordinator/operations/leaders/leaders_return.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/stops/settled.hpp"
@@ -84,17 +85,17 @@ LeaderStep return_leaders_after_cancel(LeaderWatch& watch, const Operation& last
         }
     }
     Step step;
-    const auto result = return_leaders(away, watch.attention, now, step);
+    const auto result = return_leaders(away, watch.leaders, kClientsMayWait, now, step);
     LeaderStep out{.orders = std::move(step.orders), .events = {}};
     if (result != LeadersReturn::under_way && are_all_back) {
-        if (watch.attention.elections > 0) {
+        if (watch.leaders.elections > 0) {
             out.events.push_back(
                 last.id + (away.empty() ? ": preferred leaders are restored"
                                         : fmt::format(": {} did not return to the preferred leader",
                                                       counted(away.size(), "partition"))));
         }
         watch.settled_roll = last.id;
-        watch.attention = {};
+        watch.leaders = {};
     }
     return out;
 }
@@ -127,7 +128,7 @@ LeaderStep look_after_leaders(LeaderWatch& watch, const Situation& now) {
                         counted(away.size(), "partition"), watch.returning));
     }
     Step step;
-    const auto result = return_leaders(away, watch.attention, now, step);
+    const auto result = return_leaders(away, watch.leaders, kClientsMayWait, now, step);
     out.orders = std::move(step.orders);
     if (result == LeadersReturn::under_way) {
         return out;
@@ -143,7 +144,7 @@ LeaderStep look_after_leaders(LeaderWatch& watch, const Situation& now) {
         watch.brokers[name].is_settled = true;  // given up
     }
     watch.returning.clear();
-    watch.attention = {};
+    watch.leaders = {};
     return out;
 }
 

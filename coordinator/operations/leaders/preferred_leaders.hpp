@@ -8,7 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "coordinator/operations/advance.hpp"
+#include "coordinator/operations/leaders/leader_state.hpp"
+#include "coordinator/operations/step.hpp"
 
 namespace ballast::coordinator {
 
@@ -23,7 +24,7 @@ struct LeaderWatch {
     };
     std::map<std::string, Spell, std::less<>> brokers;
     std::optional<SteadyTime> looked;  // at metadata of that time
-    Attention attention;               // while leaders return
+    LeaderState leaders;               // while leaders return
     std::string returning;             // to whom, as was told; empty: nobody
     std::string settled_roll;          // the cancelled roll whose leaders have returned
 };

@@ -53,21 +53,21 @@ std::optional<std::size_t> rotation_between(std::vector<std::int32_t> from,
     return from == to ? std::optional(steps) : std::nullopt;
 }
 
-void restore_replica_orders(Operation& operation, ReorderWatch& watch, const Situation& now,
-                            std::vector<Order>& orders) {
+std::optional<ReorderOrder> restore_replica_orders(Operation& operation, ReorderWatch& watch,
+                                                   const Situation& now) {
     auto& reordered = operation.handover.reordered;
     const auto& kafka = now.view.kafka;
     const auto* const controller = way_to_controller(now.view);
     if (reordered.empty() || controller == nullptr || !missing_facts(now.view).empty() ||
         *kafka.taken <= watch.restored) {
-        return;
+        return std::nullopt;
     }
     watch.since = watch.since.value_or(now.now);
     const bool may_still_change = *kafka.taken - *watch.since < kLateReorder;
     const bool retries = now.now - watch.restored >= kRestoreAgain;
     const auto& table = kafka.partitions;
     const ReorderedPartitions partitions(table);
-    Order order{.kind = OrderKind::reorder, .node = controller->name};
+    ReorderOrder order{.node = controller->name};
     std::erase_if(reordered, [&](const PartitionMove& move) {
         const auto place = partitions.find(move);
         if (!place) {
@@ -92,13 +92,14 @@ void restore_replica_orders(Operation& operation, ReorderWatch& watch, const Sit
         }
         return is_restored;
     });
-    if (!order.moves.empty()) {
-        watch.restored = now.now;
-        orders.push_back(std::move(order));
+    if (order.moves.empty()) {
+        return std::nullopt;
     }
+    watch.restored = now.now;
+    return order;
 }
 
-void leave_to_rebalance(std::vector<Order>& orders, const Operation* worker) {
+void leave_to_rebalance(std::vector<ReorderOrder>& orders, const Operation* worker) {
     if (orders.empty() || worker == nullptr || !worker->moves.all) {
         return;
     }
@@ -111,7 +112,7 @@ void leave_to_rebalance(std::vector<Order>& orders, const Operation* worker) {
             return planned.contains({move.topic, move.partition});
         });
     }
-    std::erase_if(orders, [](const Order& order) { return order.moves.empty(); });
+    std::erase_if(orders, [](const ReorderOrder& order) { return order.moves.empty(); });
 }
 
 }  // namespace ballast::coordinator

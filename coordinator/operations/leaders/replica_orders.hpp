@@ -1,9 +1,11 @@
 // Restores the replica orders that a handover has changed. Pure.
 #pragma once
 
+#include <optional>
 #include <unordered_map>
 #include <vector>
-#include "coordinator/operations/advance.hpp"
+#include "coordinator/operations/leaders/leader_state.hpp"
+#include "coordinator/operations/step.hpp"
 
 namespace ballast::coordinator {
 
@@ -36,12 +38,12 @@ std::vector<std::int32_t> replica_ids(const PartitionTable& table, std::size_t p
 std::optional<std::size_t> rotation_between(std::vector<std::int32_t> from,
                                             const std::vector<std::int32_t>& to);
 
-// Orders the restores that are due, and removes from the operation what needs none any more. Call
+// Returns the restores that are due, and removes from the operation what needs none any more. Call
 // it in every state of the operation, also after its end. It is not for drains.
-void restore_replica_orders(Operation& operation, ReorderWatch& watch, const Situation& now,
-                            std::vector<Order>& orders);
+std::optional<ReorderOrder> restore_replica_orders(Operation& operation, ReorderWatch& watch,
+                                                   const Situation& now);
 
 // Removes the restores of partitions that the worker reassigns. It may be null.
-void leave_to_rebalance(std::vector<Order>& orders, const Operation* worker);
+void leave_to_rebalance(std::vector<ReorderOrder>& orders, const Operation* worker);
 
 }  // namespace ballast::coordinator

@@ -58,10 +58,10 @@ bool may_go_back(const KafkaView& kafka, const PartitionView& partition,
     return keeps_min_isr(kafka, partition, target, copies_made(present, target));
 }
 
-bool cancel_reassignments(const Moves& moves, const MoveSurvey& survey, MoveAttention& moving,
+bool cancel_reassignments(const Moves& moves, const MoveSurvey& survey, MoveState& moving,
                           const Situation& now, Step& step) {
     const auto& kafka = now.view.kafka;
-    Order order{.kind = OrderKind::move, .node = {}};
+    MoveOrder order;
     NamedPartitions needed;
     for (std::size_t i = 0; i < moves.all->size(); ++i) {
         const auto& move = (*moves.all)[i];

@@ -4,8 +4,9 @@
 
 #include <string>
 
-#include "coordinator/operations/advance.hpp"
+#include "coordinator/operations/moves/move_state.hpp"
 #include "coordinator/operations/moves/move_survey.hpp"
+#include "coordinator/operations/step.hpp"
 
 namespace ballast::coordinator {
 
@@ -18,7 +19,7 @@ bool may_go_back(const KafkaView& kafka, const PartitionView& partition,
 
 // Cancels the operation's own reassignments: those that it began before it was cancelled and, once
 // the cancel is abandoned, those that move replicas back. True if there is any to cancel.
-bool cancel_reassignments(const Moves& moves, const MoveSurvey& survey, MoveAttention& moving,
+bool cancel_reassignments(const Moves& moves, const MoveSurvey& survey, MoveState& moving,
                           const Situation& now, Step& step);
 
 // Names the partitions that are not back; empty: all are.

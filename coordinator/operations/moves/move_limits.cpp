@@ -6,8 +6,10 @@
 #include <cmath>
 #include <map>
 #include <set>
+#include <variant>
 
 #include "common/base/units.hpp"
+#include "coordinator/operations/moves/move_state.hpp"
 #include "coordinator/operations/moves/move_survey.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/stops/settled.hpp"
@@ -87,28 +89,29 @@ std::vector<TopicLimit> no_topic_limits(const Moves& moves) {
 }
 
 // As fast as clients do not feel it, and never slower than what they write comes in.
-void adjust(const Operation& operation, MoveAttention& moving, const MoveProgress& progress,
+void adjust(const Operation& operation, MoveState& moving, const MoveProgress& progress,
             const Situation& now) {
     if (operation.moves.limit > 0) {
-        moving.rate = operation.moves.limit;
+        moving.throttle.rate = operation.moves.limit;
         return;
     }
-    const bool is_due = moving.rate > 0 && now.now - moving.adjusted >= AutoThrottle::kInterval;
-    if (is_due || moving.rate == 0) {
-        moving.adjusted = now.now;
+    const bool is_due =
+        moving.throttle.rate > 0 && now.now - moving.throttle.adjusted >= AutoThrottle::kInterval;
+    if (is_due || moving.throttle.rate == 0) {
+        moving.throttle.adjusted = now.now;
     }
     // If no bytes seem to be left, the rate is unknown.
     const auto copied_by = [&](std::int32_t id) -> std::int64_t {
         const auto share = operation.moves.on_disks
                                ? 1 / static_cast<double>(operation.moves.limited_brokers.size())
-                               : moving.shares[id];
+                               : moving.throttle.shares[id];
         return progress.bytes.done >= progress.bytes.all
                    ? -1
                    : std::llround(share * static_cast<double>(progress.rate));
     };
-    moving.rate = INT64_MAX;
+    moving.throttle.rate = INT64_MAX;
     for (const auto id : operation.moves.limited_brokers) {
-        auto& throttle = moving.throttles[id];
+        auto& throttle = moving.throttle.automatic[id];
         const auto* const node = serving_broker(now.view, id);
         if (node != nullptr && node->clients_wait) {
             throttle.sample(*node->clients_wait);
@@ -116,33 +119,33 @@ void adjust(const Operation& operation, MoveAttention& moving, const MoveProgres
         if (is_due) {
             throttle.adjust(copied_by(id), moving.inbound);
         }
-        moving.rate = std::min(moving.rate, throttle.rate());
+        moving.throttle.rate = std::min(moving.throttle.rate, throttle.rate());
     }
 }
 
-std::size_t throttles_under_way(const MoveAttention& moving, const Situation& now) {
-    return now.now < moving.may_arrive_until ? moving.unanswered : 0;
+std::size_t throttles_under_way(const ThrottleState& throttle, const Situation& now) {
+    return now.now < throttle.may_arrive_until ? throttle.unanswered : 0;
 }
 
-bool may_order(MoveAttention& moving, const Situation& now) {
-    if (now.now - moving.ordered < kOrderedAgain) {
+bool may_order(ThrottleState& throttle, const Situation& now) {
+    if (now.now - throttle.ordered < kOrderedAgain) {
         return false;
     }
-    moving.ordered = now.now;
+    throttle.ordered = now.now;
     return true;
 }
 
 // If no move is listed, the lists of all topics are removed. Empty if no broker serves.
-std::optional<Order> topics_order(const Moves& moves, const ClusterView& view,
-                                  const std::vector<std::size_t>& listed) {
+std::optional<TopicThrottleOrder> topics_order(const Moves& moves, const ClusterView& view,
+                                               const std::vector<std::size_t>& listed) {
     const auto* const broker = any_serving_broker(view);
     if (broker == nullptr) {
         return std::nullopt;
     }
-    return Order{.kind = OrderKind::limit_topics,
-                 .node = broker->name,
-                 .topics = listed.empty() ? no_topic_limits(moves) : topic_limits(moves, listed),
-                 .throttled = listed};
+    return TopicThrottleOrder{
+        .node = broker->name,
+        .topics = listed.empty() ? no_topic_limits(moves) : topic_limits(moves, listed),
+        .throttled = listed};
 }
 
 void order_topics(const Moves& moves, const ClusterView& view,
@@ -152,20 +155,17 @@ void order_topics(const Moves& moves, const ClusterView& view,
     }
 }
 
-void tell_throttle_problem(const MoveAttention& moving, Step& step) {
-    if (!moving.throttle_problem.empty()) {
+void tell_throttle_problem(const ThrottleState& throttle, Step& step) {
+    if (!throttle.problem.empty()) {
         step.waits.push_back(
             {.code = "KAFKA_REFUSES",
-             .message = "a replication throttle cannot be changed: " + moving.throttle_problem});
+             .message = "a replication throttle cannot be changed: " + throttle.problem});
     }
 }
 
-Order limit_of(const Moves& moves, const NodeView& node, std::int64_t rate) {
-    return {.kind = OrderKind::limit,
-            .node = node.name,
-            .broker = node.id,
-            .limit = rate,
-            .of_disks = moves.on_disks != nullptr};
+BrokerThrottleOrder limit_of(const Moves& moves, const NodeView& node, std::int64_t rate) {
+    return {
+        .node = node.name, .broker = node.id, .rate = rate, .of_disks = moves.on_disks != nullptr};
 }
 
 }  // namespace
@@ -206,58 +206,59 @@ std::vector<std::size_t> choose_throttled(const Moves& moves,
     return chosen;
 }
 
-bool keep_limits(Operation& operation, Attention& attention, const Situation& now, Step& step) {
+bool keep_limits(Operation& operation, MoveState& moving, const Situation& now, Step& step) {
     if (!moves_bytes(operation)) {
         return true;
     }
-    auto& moving = attention.moving;
     const auto brokers = brokers_of(operation);
     operation.moves.limited_brokers = brokers;
     adjust(operation, moving, step.moved, now);
     const auto rate_of = [&](std::int32_t id) {
-        return operation.moves.limit > 0 ? operation.moves.limit : moving.throttles[id].rate();
+        return operation.moves.limit > 0 ? operation.moves.limit
+                                         : moving.throttle.automatic[id].rate();
     };
     operation.moves.limited_topics = !operation.moves.on_disks;
     std::vector<const NodeView*> without;
     for (const auto id : brokers) {
         const auto* const node = serving_broker(now.view, id);
-        const auto at = moving.limits.find(id);
-        if (node != nullptr && (at == moving.limits.end() || at->second != rate_of(id))) {
+        const auto at = moving.throttle.limits.find(id);
+        if (node != nullptr && (at == moving.throttle.limits.end() || at->second != rate_of(id))) {
             without.push_back(node);
         }
     }
-    const bool topics_stand =
-        moving.to_throttle.empty() || moving.topics == MoveAttention::Topics::limited;
+    const bool topics_stand = moving.throttle.to_throttle.empty() ||
+                              moving.throttle.topics == ThrottleState::Topics::limited;
     if (without.empty() && topics_stand) {
-        moving.throttle_problem.clear();
+        moving.throttle.problem.clear();
     }
-    tell_throttle_problem(moving, step);
-    if ((!without.empty() || !topics_stand) && may_order(moving, now)) {
+    tell_throttle_problem(moving.throttle, step);
+    if ((!without.empty() || !topics_stand) && may_order(moving.throttle, now)) {
         const auto earlier = step.orders.size();
         if (!topics_stand) {
-            order_topics(operation.moves, now.view, moving.to_throttle, step);
+            order_topics(operation.moves, now.view, moving.throttle.to_throttle, step);
         }
         for (const auto* const node : without) {
             step.orders.push_back(limit_of(operation.moves, *node, rate_of(node->id)));
         }
-        moving.unanswered = throttles_under_way(moving, now) + step.orders.size() - earlier;
-        moving.may_arrive_until = now.now + kOrderObeyed;
+        moving.throttle.unanswered =
+            throttles_under_way(moving.throttle, now) + step.orders.size() - earlier;
+        moving.throttle.may_arrive_until = now.now + kOrderObeyed;
     }
     // A new rate need not have reached all.
     return topics_stand && std::ranges::all_of(without, [&](const NodeView* node) {
-               return moving.limits.contains(node->id) && moving.limits.at(node->id) > 0;
+               return moving.throttle.limits.contains(node->id) &&
+                      moving.throttle.limits.at(node->id) > 0;
            });
 }
 
-bool lift_limits(Operation& operation, Attention& attention, const Situation& now, Step& step) {
-    auto& moving = attention.moving;
+bool lift_limits(Operation& operation, ThrottleState& throttle, const Situation& now, Step& step) {
     auto& moves = operation.moves;
-    if (moving.topics == MoveAttention::Topics::free) {
+    if (throttle.topics == ThrottleState::Topics::free) {
         moves.limited_topics = false;
     }
     std::erase_if(moves.limited_brokers, [&](std::int32_t id) {
-        const auto at = moving.limits.find(id);
-        return at != moving.limits.end() && at->second == 0;
+        const auto at = throttle.limits.find(id);
+        return at != throttle.limits.end() && at->second == 0;
     });
     std::vector<const NodeView*> with;
     for (const auto id : moves.limited_brokers) {
@@ -269,9 +270,9 @@ bool lift_limits(Operation& operation, Attention& attention, const Situation& no
         return true;
     }
     step.waits.push_back({.code = "LIMITS_GO", .message = "removing the replication throttles"});
-    tell_throttle_problem(moving, step);
+    tell_throttle_problem(throttle, step);
     // A delayed request would set its throttle again after the ledger has forgotten it.
-    if (throttles_under_way(moving, now) == 0 && may_order(moving, now)) {
+    if (throttles_under_way(throttle, now) == 0 && may_order(throttle, now)) {
         if (moves.limited_topics) {
             order_topics(moves, now.view, {}, step);
         }
@@ -302,10 +303,10 @@ std::vector<LeftLimit> limits_left(const std::deque<Operation>& operations, cons
 }
 
 void note_lifted(Moves& moves, const Order& order) {
-    if (order.kind == OrderKind::limit_topics) {
-        moves.limited_topics = false;
+    if (const auto* const lifted = std::get_if<BrokerThrottleOrder>(&order)) {
+        std::erase(moves.limited_brokers, lifted->broker);
     } else {
-        std::erase(moves.limited_brokers, order.broker);
+        moves.limited_topics = false;
     }
 }
 

@@ -2,9 +2,12 @@
 // when they are there. Pure.
 #pragma once
 
-#include "coordinator/operations/advance.hpp"
+#include "coordinator/operations/step.hpp"
 
 namespace ballast::coordinator {
+
+struct MoveState;
+struct ThrottleState;
 
 // Null where it does not serve, or that is not known.
 const NodeView* serving_broker(const ClusterView& view, std::int32_t id);
@@ -18,10 +21,10 @@ std::vector<std::size_t> choose_throttled(const Moves& moves,
 
 // Orders what is missing. True once the limits stand with all who serve: not before does a replica
 // move.
-bool keep_limits(Operation& operation, Attention& attention, const Situation& now, Step& step);
+bool keep_limits(Operation& operation, MoveState& moving, const Situation& now, Step& step);
 
 // Takes them back. True once that is so for all who serve; the ledger keeps the others.
-bool lift_limits(Operation& operation, Attention& attention, const Situation& now, Step& step);
+bool lift_limits(Operation& operation, ThrottleState& throttle, const Situation& now, Step& step);
 
 // Of operations that are over: what brokers that were away then still have, and can lose now.
 struct LeftLimit {

@@ -8,8 +8,8 @@ namespace ballast::coordinator {
 namespace {
 
 template <class Move>
-MoveAttention::Size size_at(std::int32_t broker, const Move& move,
-                            const std::map<std::int32_t, DiskUse>& told) {
+MoveState::Size size_at(std::int32_t broker, const Move& move,
+                        const std::map<std::int32_t, DiskUse>& told) {
     const auto use = told.find(broker);
     if (use == told.end()) {
         return {};
@@ -24,7 +24,7 @@ MoveAttention::Size size_at(std::int32_t broker, const Move& move,
 }
 
 // Its leader alone was asked.
-MoveAttention::Size size_at_leader(const PartitionMove& move, const Measures& measures) {
+MoveState::Size size_at_leader(const PartitionMove& move, const Measures& measures) {
     for (const auto* const brokers : {&move.from, &move.to}) {
         for (const auto broker : *brokers) {
             if (const auto size = size_at(broker, move, measures.written); size.broker >= 0) {
@@ -36,9 +36,9 @@ MoveAttention::Size size_at_leader(const PartitionMove& move, const Measures& me
 }
 
 // Kafka counts against a limit all that passes for such a partition, also to replicas in sync.
-std::int64_t most_written(MoveAttention& moving, const Moves& moves, const Measures& measures) {
+std::int64_t most_written(MoveState& moving, const Moves& moves, const Measures& measures) {
     moving.sizes.resize(moves.count());
-    const auto growth = [&](std::size_t move, MoveAttention::Size size) {
+    const auto growth = [&](std::size_t move, MoveState::Size size) {
         const auto before = std::exchange(moving.sizes[move], size);
         return before.broker == size.broker ? std::max<std::int64_t>(size.bytes - before.bytes, 0)
                                             : 0;
@@ -69,7 +69,7 @@ std::int64_t most_written(MoveAttention& moving, const Moves& moves, const Measu
     return most;
 }
 
-void note_lags(MoveAttention& moving, const Moves& moves, const Measures& measures) {
+void note_lags(MoveState& moving, const Moves& moves, const Measures& measures) {
     for (std::size_t i = 0; i < moves.all->size(); ++i) {
         const auto& move = (*moves.all)[i];
         for (const auto id : moves.back ? move.from : move.to) {
@@ -83,7 +83,7 @@ void note_lags(MoveAttention& moving, const Moves& moves, const Measures& measur
 
 }  // namespace
 
-void note_lag(MoveAttention& moving, std::size_t move, std::int32_t broker, std::int64_t bytes) {
+void note_lag(MoveState& moving, std::size_t move, std::int32_t broker, std::int64_t bytes) {
     auto& least = moving.least_lag.try_emplace({move, broker}, INT64_MAX).first->second;
     if (const auto lag = std::max<std::int64_t>(bytes, 0); lag < least) {
         least = lag;
@@ -100,7 +100,7 @@ void ask_about(Step::Asked& asked, std::int32_t broker, const std::string& topic
     topics.back().partitions.push_back(partition);
 }
 
-void note_measures(MoveAttention& moving, const Moves& moves, Measures measures) {
+void note_measures(MoveState& moving, const Moves& moves, Measures measures) {
     moving.copied.clear();
     for (const auto& [broker, use] : measures.copying) {
         moving.copied[broker] = use.bytes;

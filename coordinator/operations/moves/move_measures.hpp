@@ -2,7 +2,8 @@
 // them. Pure.
 #pragma once
 
-#include "coordinator/operations/advance.hpp"
+#include "coordinator/operations/moves/move_state.hpp"
+#include "coordinator/operations/step.hpp"
 
 namespace ballast::coordinator {
 
@@ -12,7 +13,7 @@ void ask_about(Step::Asked& asked, std::int32_t broker, const std::string& topic
 
 // A new replica lacks this many bytes. Only a new low is progress: a copy that grows more slowly
 // than clients write never arrives.
-void note_lag(MoveAttention& moving, std::size_t move, std::int32_t broker, std::int64_t bytes);
+void note_lag(MoveState& moving, std::size_t move, std::int32_t broker, std::int64_t bytes);
 
 // The answers to a step's questions, of the brokers that gave one.
 struct Measures {
@@ -20,6 +21,6 @@ struct Measures {
     std::map<std::int32_t, DiskUse> written;
     SteadyTime taken{};
 };
-void note_measures(MoveAttention& moving, const Moves& moves, Measures measures);
+void note_measures(MoveState& moving, const Moves& moves, Measures measures);
 
 }  // namespace ballast::coordinator

@@ -18,7 +18,7 @@ namespace {
 constexpr std::chrono::milliseconds kClientsWait{2000};
 
 // Bytes a second, of what has been copied in the last half minute.
-std::int64_t measure_pace(MoveAttention& moving, std::int64_t done, SteadyTime now) {
+std::int64_t measure_pace(MoveState& moving, std::int64_t done, SteadyTime now) {
     constexpr std::chrono::seconds kApart{3};
     constexpr std::size_t kSamples = 10;
     auto& pace = moving.pace;
@@ -40,7 +40,8 @@ std::int64_t measure_pace(MoveAttention& moving, std::int64_t done, SteadyTime n
 
 }  // namespace
 
-bool begin_move_step(Operation& operation, Attention& attention, const Situation& now, Step& step) {
+bool begin_move_step(Operation& operation, MoveState& moving, SteadyTime last_progress,
+                     const Situation& now, Step& step) {
     const bool turns_back = operation.state == OperationState::cancelling && !operation.moves.back;
     for (auto& node : operation.nodes) {
         // A resumed operation may be cancelled before it has taken its brokers in hand again.
@@ -57,19 +58,18 @@ bool begin_move_step(Operation& operation, Attention& attention, const Situation
     }
     if (turns_back) {
         operation.moves.back = true;
-        attention.moving.topics = MoveAttention::Topics::not_known;
-        attention.moving.least_lag.clear();
-        attention.moving.problem.clear();
-        attention.moving.replaces_at_once = false;
+        moving.throttle.topics = ThrottleState::Topics::not_known;
+        moving.least_lag.clear();
+        moving.problem.clear();
+        moving.replaces_at_once = false;
         operation.tell(now.wall,
                        operation.moves.round == 1
                            ? "moving the reassigned replicas back to their original location"
                            : "moving the replicas of this round back; those of earlier rounds stay "
                              "where they are");
     }
-    if (operation.moves.back && !attention.moving.abandoned &&
-        now.now - attention.progress.last >= kCancelAbandons) {
-        attention.moving.abandoned = now.now;
+    if (operation.moves.back && !moving.abandoned && now.now - last_progress >= kCancelAbandons) {
+        moving.abandoned = now.now;
         operation.tell(now.wall, fmt::format("the cancel has made no progress for {}, so no more "
                                              "replicas are moved back",
                                              format_duration(kCancelAbandons)));
@@ -77,10 +77,10 @@ bool begin_move_step(Operation& operation, Attention& attention, const Situation
     return true;
 }
 
-void sum_up_moves(const Moves& moves, MoveAttention& moving, SteadyTime now, Step& step) {
+void sum_up_moves(const Moves& moves, MoveState& moving, SteadyTime now, Step& step) {
     auto& progress = step.moved;
     progress.partitions = moves.count();
-    progress.limit = moving.rate;
+    progress.limit = moving.throttle.rate;
     for (auto& [id, bytes] : progress.brokers) {
         bytes.done = std::min(bytes.done, bytes.all);
         progress.bytes.all += bytes.all;
@@ -89,7 +89,7 @@ void sum_up_moves(const Moves& moves, MoveAttention& moving, SteadyTime now, Ste
     progress.rate = measure_pace(moving, progress.bytes.done, now);
 }
 
-void tell_problems(const MoveAttention& moving, Step& step) {
+void tell_problems(const MoveState& moving, Step& step) {
     step.waits.insert(step.waits.end(), moving.failures.begin(), moving.failures.end());
     for (const auto* const problem : {&moving.cancel_problem, &moving.problem}) {
         if (!problem->empty()) {
@@ -98,7 +98,7 @@ void tell_problems(const MoveAttention& moving, Step& step) {
     }
 }
 
-bool is_out_of_time(const MoveAttention& moving, SteadyTime now) {
+bool is_out_of_time(const MoveState& moving, SteadyTime now) {
     constexpr std::chrono::seconds kCleansUp{15};
     return moving.abandoned && now - *moving.abandoned >= kCleansUp;
 }
@@ -109,8 +109,7 @@ std::string all_named(const NamedPartitions& partitions) {
                        more == 0 ? "" : fmt::format(" and {} more", more));
 }
 
-bool go_on_moving(Operation& operation, Attention& attention, const Situation& now, Step& step) {
-    const auto& moving = attention.moving;
+bool go_on_moving(Operation& operation, MoveState& moving, const Situation& now, Step& step) {
     step.waits.push_back({.code = "REPLICAS_MOVE",
                           .message = fmt::format("{} of {} partitions and {} of {} have been moved",
                                                  step.moved.partitions_done, step.moved.partitions,
@@ -125,8 +124,7 @@ bool go_on_moving(Operation& operation, Attention& attention, const Situation& n
                                   "it again with a higher --throttle or with --throttle auto",
                                   rounded_size(moving.inbound), rounded_size(limit))});
     }
-    if (!keep_limits(operation, attention, now, step) ||
-        operation.state == OperationState::pausing) {
+    if (!keep_limits(operation, moving, now, step) || operation.state == OperationState::pausing) {
         return false;
     }
     auto waits = clients_waiting(now.view, kClientsWait);
@@ -136,9 +134,9 @@ bool go_on_moving(Operation& operation, Attention& attention, const Situation& n
     return !waits;
 }
 
-bool end_moves(Operation& operation, Attention& attention, const Situation& now, Step& step,
+bool end_moves(Operation& operation, MoveState& moving, const Situation& now, Step& step,
                std::size_t waiting, std::size_t left_to_others) {
-    if (!lift_limits(operation, attention, now, step)) {
+    if (!lift_limits(operation, moving.throttle, now, step)) {
         return false;
     }
     for (auto& node : operation.nodes) {
@@ -158,7 +156,7 @@ bool end_moves(Operation& operation, Attention& attention, const Situation& now,
         operation.tell(now.wall, skipped);
     }
     if (!step.remains.empty()) {
-        tell_problems(attention.moving, step);
+        tell_problems(moving, step);
         end_incomplete_cancel(operation, now.wall, step);
         return false;
     }

@@ -2,31 +2,33 @@
 // Pure.
 #pragma once
 
-#include "coordinator/operations/advance.hpp"
+#include "coordinator/operations/moves/move_state.hpp"
+#include "coordinator/operations/step.hpp"
 
 namespace ballast::coordinator {
 
 // False where no broker is in hand. Of an operation that is cancelled all go back from now on.
-bool begin_move_step(Operation& operation, Attention& attention, const Situation& now, Step& step);
+bool begin_move_step(Operation& operation, MoveState& moving, SteadyTime last_progress,
+                     const Situation& now, Step& step);
 
 // Completes `step.moved`, which has the bytes of each broker.
-void sum_up_moves(const Moves& moves, MoveAttention& moving, SteadyTime now, Step& step);
+void sum_up_moves(const Moves& moves, MoveState& moving, SteadyTime now, Step& step);
 
 // Adds to the waits what Kafka has refused, and what brokers have logged.
-void tell_problems(const MoveAttention& moving, Step& step);
+void tell_problems(const MoveState& moving, Step& step);
 
 // True if a cancel that was abandoned has had its time to stop the copies that still run.
-bool is_out_of_time(const MoveAttention& moving, SteadyTime now);
+bool is_out_of_time(const MoveState& moving, SteadyTime now);
 
 // "orders-1, orders-2 and 30 more".
 std::string all_named(const NamedPartitions& partitions);
 
 // Says how far they are, and keeps the limits. True where more of them may begin.
-bool go_on_moving(Operation& operation, Attention& attention, const Situation& now, Step& step);
+bool go_on_moving(Operation& operation, MoveState& moving, const Situation& now, Step& step);
 
 // Nothing is under way any more: true once the limits are gone, and no broker is in hand. A
 // cancel with `step.remains` is ended here.
-bool end_moves(Operation& operation, Attention& attention, const Situation& now, Step& step,
+bool end_moves(Operation& operation, MoveState& moving, const Situation& now, Step& step,
                std::size_t waiting, std::size_t left_to_others);
 
 Blocker broker_away(std::int32_t id);

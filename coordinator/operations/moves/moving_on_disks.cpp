@@ -58,7 +58,7 @@ struct BrokerDisks {
     std::vector<DiskMove> stops;    // that end the copies under way
 };
 
-std::map<std::int32_t, BrokerDisks> survey_disks(const Moves& moves, MoveAttention& moving,
+std::map<std::int32_t, BrokerDisks> survey_disks(const Moves& moves, MoveState& moving,
                                                  Step& step) {
     std::map<std::int32_t, BrokerDisks> brokers;
     for (const auto& [id, directories] : moving.directories) {
@@ -112,19 +112,17 @@ std::map<std::int32_t, BrokerDisks> survey_disks(const Moves& moves, MoveAttenti
     return brokers;
 }
 
-void begin_on_disks(const NodeView& node, BrokerDisks& broker, MoveAttention& moving, Step& step) {
+void begin_on_disks(const NodeView& node, BrokerDisks& broker, MoveState& moving, Step& step) {
     const auto room = kTakenAtOnce - std::min(broker.under_way, kTakenAtOnce);
     broker.waiting.resize(std::min(broker.waiting.size(), room));
     if (broker.is_known && !broker.waiting.empty()) {
         moving.directories[node.id].is_new = false;
-        step.orders.push_back({.kind = OrderKind::move_on_disks,
-                               .node = node.name,
-                               .disk_moves = std::move(broker.waiting)});
+        step.orders.push_back(DiskMoveOrder{.node = node.name, .moves = std::move(broker.waiting)});
     }
 }
 
 // Of a cancel that was abandoned. True while a broker that serves may still copy.
-bool stop_copies(const std::map<std::int32_t, BrokerDisks>& brokers, MoveAttention& moving,
+bool stop_copies(const std::map<std::int32_t, BrokerDisks>& brokers, MoveState& moving,
                  const Situation& now, Step& step) {
     bool copies = false;
     for (const auto& [id, broker] : brokers) {
@@ -135,8 +133,7 @@ bool stop_copies(const std::map<std::int32_t, BrokerDisks>& brokers, MoveAttenti
         copies = true;
         if (broker.is_known) {
             moving.directories[id].is_new = false;
-            step.orders.push_back(
-                {.kind = OrderKind::move_on_disks, .node = node->name, .disk_moves = broker.stops});
+            step.orders.push_back(DiskMoveOrder{.node = node->name, .moves = broker.stops});
         }
     }
     return copies;
@@ -144,13 +141,13 @@ bool stop_copies(const std::map<std::int32_t, BrokerDisks>& brokers, MoveAttenti
 
 }  // namespace
 
-bool follow_moves_on_disks(Operation& operation, Attention& attention, const Situation& now,
-                           Step& step) {
-    if (!begin_move_step(operation, attention, now, step)) {
+bool follow_moves_on_disks(Operation& operation, MoveState& moving, SteadyTime last_progress,
+                           const Situation& now, Step& step) {
+    if (!begin_move_step(operation, moving, last_progress, now, step)) {
         return true;
     }
-    auto brokers = survey_disks(operation.moves, attention.moving, step);
-    sum_up_moves(operation.moves, attention.moving, now.now, step);
+    auto brokers = survey_disks(operation.moves, moving, step);
+    sum_up_moves(operation.moves, moving, now.now, step);
     bool is_busy = false;
     std::size_t waiting = 0;
     std::size_t left_to_others = 0;
@@ -167,20 +164,19 @@ bool follow_moves_on_disks(Operation& operation, Attention& attention, const Sit
         waiting += has_work || !broker.waiting.empty() ? 1 : 0;
         left_to_others += broker.left_to_others;
     }
-    if (attention.moving.abandoned) {
-        if (!is_out_of_time(attention.moving, now.now) &&
-            stop_copies(brokers, attention.moving, now, step)) {
+    if (moving.abandoned) {
+        if (!is_out_of_time(moving, now.now) && stop_copies(brokers, moving, now, step)) {
             return false;
         }
         is_busy = false;
     }
     if (!is_busy) {
-        return end_moves(operation, attention, now, step, waiting, left_to_others);
+        return end_moves(operation, moving, now, step, waiting, left_to_others);
     }
-    if (go_on_moving(operation, attention, now, step)) {
+    if (go_on_moving(operation, moving, now, step)) {
         for (auto& [id, broker] : brokers) {
             if (const auto* const node = serving_broker(now.view, id)) {
-                begin_on_disks(*node, broker, attention.moving, step);
+                begin_on_disks(*node, broker, moving, step);
             }
         }
     }

@@ -2,11 +2,12 @@
 // Level-triggered: where a replica is, its broker tells. Pure.
 #pragma once
 
-#include "coordinator/operations/advance.hpp"
+#include "coordinator/operations/moves/move_state.hpp"
+#include "coordinator/operations/step.hpp"
 
 namespace ballast::coordinator {
 
-bool follow_moves_on_disks(Operation& operation, Attention& attention, const Situation& now,
-                           Step& step);
+bool follow_moves_on_disks(Operation& operation, MoveState& moving, SteadyTime last_progress,
+                           const Situation& now, Step& step);
 
 }  // namespace ballast::coordinator

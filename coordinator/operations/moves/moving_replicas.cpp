@@ -26,7 +26,7 @@
 namespace ballast::coordinator {
 namespace {
 
-void count_progress(const Moves& moves, const MoveSurvey& survey, const MoveAttention& moving,
+void count_progress(const Moves& moves, const MoveSurvey& survey, const MoveState& moving,
                     MoveProgress& progress) {
     progress = {};
     for (std::size_t i = 0; i < moves.all->size(); ++i) {
@@ -149,19 +149,18 @@ void submit(std::vector<PartitionMove> moves, const ClusterView& view, Step& ste
             {.code = "NO_CONTROLLER", .message = "Kafka has no active controller"});
         return;
     }
-    step.orders.push_back(
-        {.kind = OrderKind::move, .node = broker->name, .moves = std::move(moves)});
+    step.orders.push_back(MoveOrder{.node = broker->name, .moves = std::move(moves)});
 }
 
 // The plan has no size if the partition is empty, or if no broker has reported it.
-bool is_small(const Moves& moves, const MoveAttention& moving, std::size_t move) {
+bool is_small(const Moves& moves, const MoveState& moving, std::size_t move) {
     const auto planned = (*moves.all)[move].bytes;
-    const auto measured = move < moving.sizes.size() ? moving.sizes[move] : MoveAttention::Size();
+    const auto measured = move < moving.sizes.size() ? moving.sizes[move] : MoveState::Size();
     return (planned > 0 || measured.broker >= 0) &&
            std::max(planned, measured.bytes) < kSmallPartition;
 }
 
-void note_shares(const MoveSurvey& survey, const OpenMoves& open, MoveAttention& moving) {
+void note_shares(const MoveSurvey& survey, const OpenMoves& open, MoveState& moving) {
     std::map<std::int32_t, std::pair<int, int>> sent_and_taken;
     int copies = 0;
     for (const auto i : open.running) {
@@ -172,16 +171,17 @@ void note_shares(const MoveSurvey& survey, const OpenMoves& open, MoveAttention&
         }
     }
     if (copies > 0) {
-        moving.shares.clear();
+        moving.throttle.shares.clear();
     }
     for (const auto& [id, counts] : sent_and_taken) {
-        moving.shares[id] = static_cast<double>(std::max(counts.first, counts.second)) / copies;
+        moving.throttle.shares[id] =
+            static_cast<double>(std::max(counts.first, counts.second)) / copies;
     }
 }
 
 // A replica may go only if its ISR was read just now. The snapshot of a large cluster is still
 // good enough for other steps when it is many seconds old.
-bool is_current(const std::string& topic, const MoveAttention& moving, const Situation& now) {
+bool is_current(const std::string& topic, const MoveState& moving, const Situation& now) {
     const auto& kafka = now.view.kafka;
     const auto since = now.now - std::max<SteadyTime::duration>(std::chrono::seconds{3},
                                                                 now.view.metadata_fresh / 8);
@@ -192,7 +192,7 @@ bool is_current(const std::string& topic, const MoveAttention& moving, const Sit
 // A removal raises the leader epoch, and the partition's clients wait until every replica has seen
 // that. A broker that is still creating small replicas sees it only after the last one.
 std::size_t small_removals_allowed(const Moves& moves, const MoveSurvey& survey,
-                                   const OpenMoves& open, const MoveAttention& moving,
+                                   const OpenMoves& open, const MoveState& moving,
                                    const Situation& now) {
     constexpr std::chrono::seconds kCreationTakes{10};
     const bool is_creating =
@@ -208,7 +208,7 @@ std::size_t small_removals_allowed(const Moves& moves, const MoveSurvey& survey,
 // The replicas of one side go once all of the other side are in sync. A cancel that has given up
 // keeps whichever side is. True if there is such a partition.
 bool remove_old_replicas(const Moves& moves, const MoveSurvey& survey, const OpenMoves& open,
-                         MoveAttention& moving, const Situation& now, Step& step) {
+                         MoveState& moving, const Situation& now, Step& step) {
     std::vector<PartitionMove> due;
     auto small_left = small_removals_allowed(moves, survey, open, moving, now);
     moving.removes_small = false;
@@ -242,7 +242,7 @@ bool remove_old_replicas(const Moves& moves, const MoveSurvey& survey, const Ope
 }
 
 // The controller learns only with the next heartbeat that a cordon was removed.
-void note_invalid_lists(Operation& operation, MoveAttention& moving, const Situation& now) {
+void note_invalid_lists(Operation& operation, MoveState& moving, const Situation& now) {
     constexpr std::chrono::seconds kLasts{10};
     if (!std::exchange(moving.is_list_invalid, false)) {
         return;
@@ -263,7 +263,7 @@ void note_invalid_lists(Operation& operation, MoveAttention& moving, const Situa
 // As many as each broker may take at a time, and only those that Kafka throttles. It returns the
 // topics of these moves, and of those that wait for a reading.
 std::set<std::string> begin_next(const Moves& moves, const MoveSurvey& survey,
-                                 const OpenMoves& open, MoveAttention& moving, const Situation& now,
+                                 const OpenMoves& open, MoveState& moving, const Situation& now,
                                  Step& step) {
     std::map<std::int32_t, std::size_t> small_takes;
     std::map<std::int32_t, std::size_t> large_takes;
@@ -293,9 +293,10 @@ std::set<std::string> begin_next(const Moves& moves, const MoveSurvey& survey,
         if (chosen >= moving.request.most() || is_full || (small && moving.removes_small)) {
             continue;
         }
-        if (!takers.empty() && !moving.throttled.contains(i)) {
-            if (std::ranges::binary_search(moving.to_throttle, i)) {
-                moving.topics = MoveAttention::Topics::not_known;  // the lists are written again
+        if (!takers.empty() && !moving.throttle.throttled.contains(i)) {
+            if (std::ranges::binary_search(moving.throttle.to_throttle, i)) {
+                moving.throttle.topics =
+                    ThrottleState::Topics::not_known;  // the lists are written again
             }
             continue;
         }
@@ -319,7 +320,7 @@ std::set<std::string> begin_next(const Moves& moves, const MoveSurvey& survey,
 
 // The next step reads these topics, and those in which a move runs.
 void follow(std::set<std::string> topics, const Moves& moves, const MoveSurvey& survey,
-            MoveAttention& moving, SteadyTime now, Step& step) {
+            MoveState& moving, SteadyTime now, Step& step) {
     for (std::size_t i = 0; i < moves.all->size(); ++i) {
         if (const auto place = survey.place(i); place == MovePlace::moves ||
                                                 place == MovePlace::doubled ||
@@ -344,7 +345,7 @@ std::set<std::string> topics_at(const PartitionTable& table,
 // One snapshot is no proof that a cancel or a pause is finished: it may be older than the last
 // reassignment that was submitted, or have the replicas and the reassignments of two different
 // moments.
-bool has_settled(MoveAttention& moving, const KafkaView& kafka) {
+bool has_settled(MoveState& moving, const KafkaView& kafka) {
     constexpr std::chrono::seconds kConfirmed{3};
     const auto taken = kafka.taken.value_or(SteadyTime{});
     moving.settled = moving.settled.value_or(taken);
@@ -383,10 +384,9 @@ RollPlan plan_moves(const ClusterView& view, const RollOptions& options) {
     return plan;
 }
 
-std::optional<Batch> next_moves(Operation& operation, Attention& attention,
-                                const Situation& /*now*/, Step& /*step*/) {
+Batch next_moves(const Operation& operation, MoveState& moving) {
     if (operation.moves.round > 1) {
-        attention.moving = {};  // It refers to the moves of the last round by their indexes.
+        moving = {};  // It refers to the moves of the last round by their indexes.
     }
     const auto bytes = operation.moves.bytes();
     Batch batch{.nodes = {},
@@ -401,12 +401,12 @@ std::optional<Batch> next_moves(Operation& operation, Attention& attention,
     return batch;
 }
 
-bool follow_moves(Operation& operation, Attention& attention, const Situation& now, Step& step) {
-    if (!begin_move_step(operation, attention, now, step)) {
+bool follow_moves(Operation& operation, const MoveParts& parts, const Situation& now, Step& step) {
+    auto& moving = parts.moving;
+    if (!begin_move_step(operation, moving, parts.last_progress, now, step)) {
         return true;
     }
     const auto& moves = operation.moves;
-    auto& moving = attention.moving;
     if (auto missing = missing_facts(now.view); !missing.empty()) {
         step.waits = std::move(missing);
         return false;
@@ -429,8 +429,8 @@ bool follow_moves(Operation& operation, Attention& attention, const Situation& n
     }
     if (is_finished) {
         if (waits == 0 && !moving.abandoned &&
-            return_leaders(survey.led_by_others(), attention, now, step) ==
-                LeadersReturn::under_way) {
+            return_leaders(survey.led_by_others(), parts.leaders, parts.clients_may_wait, now,
+                           step) == LeadersReturn::under_way) {
             follow(topics_at(now.view.kafka.partitions, survey.led_by_others()), moves, survey,
                    moving, now.now, step);
             return false;
@@ -439,22 +439,20 @@ bool follow_moves(Operation& operation, Attention& attention, const Situation& n
             return false;
         }
         follow({}, moves, survey, moving, now.now, step);
-        return end_moves(operation, attention, now, step, waits,
-                         count_left_to_others(moves, survey));
+        return end_moves(operation, moving, now, step, waits, count_left_to_others(moves, survey));
     }
     moving.settled.reset();
-    moving.window.adjust(clients_waiting(now.view, attention.clients_may_wait).has_value(),
-                         now.now);
-    moving.to_throttle = choose_throttled(moves, by_urgency(open));
+    moving.window.adjust(clients_waiting(now.view, parts.clients_may_wait).has_value(), now.now);
+    moving.throttle.to_throttle = choose_throttled(moves, by_urgency(open));
     note_shares(survey, open, moving);
     std::set<std::string> begun;
     if (moving.abandoned) {
         tell_problems(moving, step);
-    } else if (go_on_moving(operation, attention, now, step)) {
+    } else if (go_on_moving(operation, moving, now, step)) {
         note_invalid_lists(operation, moving, now);
         begun = begin_next(moves, survey, open, moving, now, step);
     }
-    if (now.now - attention.progress.last >= kLookForFailures) {
+    if (now.now - parts.last_progress >= kLookForFailures) {
         name_running(moves, open, step);
     }
     follow(std::move(begun), moves, survey, moving, now.now, step);

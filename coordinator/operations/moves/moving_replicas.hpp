@@ -3,9 +3,11 @@
 // Kafka's own metadata tell. Pure.
 #pragma once
 
-#include <optional>
+#include <chrono>
 
-#include "coordinator/operations/advance.hpp"
+#include "coordinator/operations/leaders/leader_state.hpp"
+#include "coordinator/operations/moves/move_state.hpp"
+#include "coordinator/operations/step.hpp"
 
 namespace ballast::coordinator {
 
@@ -13,8 +15,15 @@ namespace ballast::coordinator {
 // serve.
 RollPlan plan_moves(const ClusterView& view, const RollOptions& options);
 
-std::optional<Batch> next_moves(Operation& operation, Attention& attention, const Situation& now,
-                                Step& step);
-bool follow_moves(Operation& operation, Attention& attention, const Situation& now, Step& step);
+// The parts of the runtime state that moves between brokers use.
+struct MoveParts {
+    MoveState& moving;
+    LeaderState& leaders;  // The new preferred leaders are elected at the end.
+    std::chrono::milliseconds clients_may_wait;
+    SteadyTime last_progress;
+};
+
+Batch next_moves(const Operation& operation, MoveState& moving);
+bool follow_moves(Operation& operation, const MoveParts& parts, const Situation& now, Step& step);
 
 }  // namespace ballast::coordinator

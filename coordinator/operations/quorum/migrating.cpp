@@ -15,11 +15,11 @@ namespace {
 
 constexpr std::chrono::seconds kMigrationOrderAgain{1};
 
-bool is_due(Attention& attention, const Situation& now) {
-    if (now.now - attention.quorum.ordered < kMigrationOrderAgain) {
+bool is_due(QuorumState& quorum, const Situation& now) {
+    if (now.now - quorum.ordered < kMigrationOrderAgain) {
         return false;
     }
-    attention.quorum.ordered = now.now;
+    quorum.ordered = now.now;
     return true;
 }
 
@@ -40,10 +40,10 @@ bool has_ended(const ClusterView& view, const NodeView& controller) {
            controller.incarnation.empty();
 }
 
-void end_controllers(Operation& operation, Attention& attention, const Situation& now, Step& step) {
-    const bool orders = is_due(attention, now);
-    const auto problem = attention.quorum.problem.empty() ? "" : ": " + attention.quorum.problem;
-    Order hand_back{.kind = OrderKind::hand_back};
+void end_controllers(Operation& operation, QuorumState& quorum, const Situation& now, Step& step) {
+    const bool orders = is_due(quorum, now);
+    const auto problem = quorum.problem.empty() ? "" : ": " + quorum.problem;
+    HandBackOrder hand_back;
     for (const auto* const node : nodes_of(now.view, Role::controller)) {
         hand_back.controllers.push_back({node->name, node->id, node->address});
         if (has_ended(now.view, *node)) {
@@ -55,14 +55,13 @@ void end_controllers(Operation& operation, Attention& attention, const Situation
              .node = node->name});
         if (orders && node->intent != "stopped") {
             // A new id each time: one that a person's start has overtaken would count as done.
-            step.orders.push_back(
-                {.kind = OrderKind::stop,
-                 .node = node->name,
-                 .command_id =
-                     fmt::format("{}-{}-{}.{}", operation.id, node->name,
-                                 now.now.time_since_epoch() / kMigrationOrderAgain, now.epoch),
-                 .reason = operation.id + ": the migration was reverted; this node needs an empty "
-                                          "volume before another migration"});
+            step.orders.push_back(StopOrder{
+                .node = node->name,
+                .command_id =
+                    fmt::format("{}-{}-{}.{}", operation.id, node->name,
+                                now.now.time_since_epoch() / kMigrationOrderAgain, now.epoch),
+                .reason = operation.id + ": the migration was reverted; this node needs an empty "
+                                         "volume before another migration"});
         }
     }
     if (!step.waits.empty()) {
@@ -81,21 +80,20 @@ void end_controllers(Operation& operation, Attention& attention, const Situation
 }
 
 // Nobody elects leaders meanwhile, so neither a pause nor a cancel comes in between.
-bool follow_hand_back(Operation& operation, Attention& attention, const Situation& now,
-                      Step& step) {
+bool follow_hand_back(Operation& operation, QuorumState& quorum, const Situation& now, Step& step) {
     const auto in_hand = ending_controllers(operation, Turn::in_hand);
     if (in_hand.empty()) {
         return true;
     }
-    if (!attention.quorum.is_handed_back) {
-        end_controllers(operation, attention, now, step);
+    if (!quorum.is_handed_back) {
+        end_controllers(operation, quorum, now, step);
         return false;
     }
     for (auto* const node : in_hand) {
         node->turn = Turn::done;
         node->ended = now.wall;
     }
-    attention.quorum = {};
+    quorum = {};
     operation.tell(
         now.wall,
         "the KRaft controllers have stopped permanently; a broker takes over as controller");
@@ -118,25 +116,25 @@ void pass_over_arrived(Operation& operation, const document::MigrationPhase& pha
 }
 
 // A broker that does not come up in one phase is the reason to go back to the one before.
-void offer_to_those_down(const Operation& operation, Attention& attention, const Situation& now,
+void offer_to_those_down(const Operation& operation, QuorumState& quorum, const Situation& now,
                          Step& step) {
     const auto& document = operation.work.document;
-    if (document.reached != document.text || !is_due(attention, now)) {
+    if (document.reached != document.text || !is_due(quorum, now)) {
         return;
     }
     for (const auto* const node : nodes_of(now.view, Role::kafka)) {
         if (is_fresh(now.view, node->heard) && !node->ready &&
             node->config_revision != document.revision) {
-            step.orders.push_back(
-                {.kind = OrderKind::offer, .node = node->name, .document = document.text});
+            step.orders.push_back(OfferOrder{.node = node->name, .document = document.text});
         }
     }
 }
 
 }  // namespace
 
-std::optional<Batch> next_in_migration(Operation& operation, Attention& attention,
-                                       const Situation& now, Step& step) {
+std::optional<Batch> next_in_migration(Operation& operation, QuorumState& quorum,
+                                       const RestartParts& parts, const Situation& now,
+                                       Step& step) {
     auto& document = operation.work.document;
     if (const auto controllers = ending_controllers(operation, Turn::waiting);
         !controllers.empty()) {
@@ -151,28 +149,28 @@ std::optional<Batch> next_in_migration(Operation& operation, Attention& attentio
         }
         return std::nullopt;
     }
-    offer_to_those_down(operation, attention, now, step);
+    offer_to_those_down(operation, quorum, now, step);
     if (document.phase == document::kCopying.name) {
         step.waits = controllers_not_known(now.view);
     } else if (document.phase == document::kMoved.name) {
         step.waits = metadata_not_copied(now.view);
     }
-    return step.waits.empty() ? next_restarts(operation, attention, now, step) : std::nullopt;
+    return step.waits.empty() ? next_restarts(operation, parts, now, step) : std::nullopt;
 }
 
-bool follow_migration(Operation& operation, Attention& attention, const Situation& now,
-                      Step& step) {
+bool follow_migration(Operation& operation, QuorumState& quorum, const RestartParts& parts,
+                      const Situation& now, Step& step) {
     const auto* const phase = document::find_phase(operation.work.document.phase);
     if (phase == nullptr) {
         give_up(operation, now.wall, kDocumentRefused,
                 "this version of the coordinator does not know the migration phase");
         return false;
     }
-    if (!follow_hand_back(operation, attention, now, step)) {
+    if (!follow_hand_back(operation, quorum, now, step)) {
         return false;
     }
     pass_over_arrived(operation, *phase, now);
-    return follow_nodes_in_hand(operation, attention, now, step);
+    return follow_nodes_in_hand(operation, parts, now, step);
 }
 
 }  // namespace ballast::coordinator

@@ -18,26 +18,25 @@ bool votes_and_follows(const ClusterView& view, const NodeView& node) {
     return voter != nullptr && voter->follows;
 }
 
-void look_at_vote(Operation& operation, OperationNode& node, Attention& attention,
-                  const Situation& now, Step& step) {
+void look_at_vote(Operation& operation, OperationNode& node, QuorumState& quorum,
+                  NodesInHand& nodes, const Situation& now, Step& step) {
     const bool adds = operation.work.kind == OperationKind::add_votes;
     const auto* const seen = find_node(now.view, node.name);
     if (seen == nullptr) {
         leave_out(operation, node, now.wall, "it is no longer part of the cluster");
         return;
     }
-    const auto began = attention.nodes.try_emplace(node.name, Attention::Node{.moved = now.now})
-                           .first->second.moved;
+    const auto began = watch_of(nodes, node.name, now.now).moved;
     if (has_vote_changed(now.view, *seen, adds, began)) {
         node.turn = Turn::done;
         node.ended = now.wall;
-        attention.quorum.problem.clear();
+        quorum.problem.clear();
         operation.tell(now.wall, node.name + (adds ? " is now a voter in the controller quorum"
                                                    : " is no longer a voter"));
         return;
     }
     const auto objection = vote_objection(now.view, *seen, adds);
-    const auto& why = objection.empty() ? attention.quorum.problem : objection;
+    const auto& why = objection.empty() ? quorum.problem : objection;
     const auto words = fmt::format("the voter status of {} has not changed yet{}{}", node.name,
                                    why.empty() ? "" : ": ", why);
     if (now.now - began >= operation.progress_deadline) {
@@ -46,11 +45,11 @@ void look_at_vote(Operation& operation, OperationNode& node, Attention& attentio
         node.turn = Turn::waiting;
     } else {
         step.waits.push_back({.code = "VOTE_CHANGES", .message = words, .node = node.name});
-        if (objection.empty() && now.now - attention.quorum.ordered >= kVoteOrderAgain) {
-            attention.quorum.ordered = now.now;
-            step.orders.push_back({.kind = adds ? OrderKind::add_vote : OrderKind::remove_vote,
-                                   .node = way_to_controller(now.view)->name,
-                                   .controllers = {{seen->name, seen->id, seen->address}}});
+        if (objection.empty() && now.now - quorum.ordered >= kVoteOrderAgain) {
+            quorum.ordered = now.now;
+            step.orders.push_back(VoteOrder{.node = way_to_controller(now.view)->name,
+                                            .controller = {seen->name, seen->id, seen->address},
+                                            .adds = adds});
         }
     }
 }
@@ -106,26 +105,24 @@ RollPlan plan_votes(const ClusterView& view, const RollOptions& options) {
 }
 
 // One that does not follow comes first: as long as it counts, the others are needed.
-std::optional<Batch> next_vote(Operation& operation, Attention& /*attention*/, const Situation& now,
-                               Step& /*step*/) {
+Batch next_vote(const Operation& operation, const ClusterView& view) {
     const auto next = std::ranges::min_element(operation.nodes, {}, [&](const OperationNode& node) {
         if (node.turn != Turn::waiting) {
             return 3;
         }
         // The leader comes last, so that there is only one election.
-        const auto& seen = *find_node(now.view, node.name);
-        return !votes_and_follows(now.view, seen)        ? 0
-               : seen.id != now.view.kafka.quorum.leader ? 1
-                                                         : 2;
+        const auto& seen = *find_node(view, node.name);
+        return !votes_and_follows(view, seen) ? 0 : seen.id != view.kafka.quorum.leader ? 1 : 2;
     });
     return Batch{.nodes = {next->name}, .why = "voters are changed one at a time"};
 }
 
-bool follow_vote(Operation& operation, Attention& attention, const Situation& now, Step& step) {
+bool follow_vote(Operation& operation, QuorumState& quorum, NodesInHand& nodes,
+                 const Situation& now, Step& step) {
     step.phases.clear();
     for (auto& node : operation.nodes) {
         if (node.turn == Turn::in_hand) {
-            look_at_vote(operation, node, attention, now, step);
+            look_at_vote(operation, node, quorum, nodes, now, step);
         }
         step.phases.push_back(node.turn == Turn::in_hand ? NodePhase::catching_up
                                                          : phase_of(node.turn));

@@ -2,7 +2,9 @@
 // the leader. Pure.
 #pragma once
 
-#include "coordinator/operations/turns.hpp"
+#include "coordinator/operations/quorum/quorum_state.hpp"
+#include "coordinator/operations/restarts/restart_state.hpp"
+#include "coordinator/operations/step.hpp"
 
 namespace ballast::coordinator {
 
@@ -13,8 +15,8 @@ bool has_vote_changed(const ClusterView& view, const NodeView& node, bool adds, 
 
 // A controller that is gone may lose its vote, so its agent need not be heard.
 RollPlan plan_votes(const ClusterView& view, const RollOptions& options);
-std::optional<Batch> next_vote(Operation& operation, Attention& attention, const Situation& now,
-                               Step& step);
-bool follow_vote(Operation& operation, Attention& attention, const Situation& now, Step& step);
+Batch next_vote(const Operation& operation, const ClusterView& view);
+bool follow_vote(Operation& operation, QuorumState& quorum, NodesInHand& nodes,
+                 const Situation& now, Step& step);
 
 }  // namespace ballast::coordinator

@@ -12,27 +12,26 @@ namespace ballast::coordinator {
 namespace {
 
 // At each step: asked again, an agent tells what became of the first order.
-void order(const Operation& operation, const OperationNode& node, Attention::Node& attention,
+void order(const Operation& operation, const OperationNode& node, NodeInHand& watch,
            const Situation& now, Step& step) {
-    attention.sent = now.now;
-    step.orders.push_back(
-        {.kind = OrderKind::upgrade_agent,
-         .node = node.name,
-         .command_id = node.command_id,
-         .incarnation = {},
-         .reason = operation.id + (operation.reason.empty() ? "" : ": " + operation.reason),
-         .partitions = {},
-         .agent = operation.work.agent});
+    watch.sent = now.now;
+    step.orders.push_back(AgentUpgradeOrder{
+        .node = node.name,
+        .command_id = node.command_id,
+
+        .reason = operation.id + (operation.reason.empty() ? "" : ": " + operation.reason),
+
+        .agent = operation.work.agent});
 }
 
 // Its report is younger than the order of which the agent says that it has ended.
-void finish(Operation& operation, OperationNode& node, const Attention::Node& attention,
+void finish(Operation& operation, OperationNode& node, const NodeInHand& watch,
             const NodeView& seen, const Situation& now) {
-    if (!attention.refusal.empty()) {
+    if (!watch.refusal.empty()) {
         // An agent that cannot use the binary stays. After a rollback, it is another process.
-        const bool has_rolled_back = attention.taken && seen.agent_pid != attention.agent_pid;
+        const bool has_rolled_back = watch.taken && seen.agent_pid != watch.agent_pid;
         give_up(operation, now.wall, has_rolled_back ? kNodeFailed : kNodeRefused,
-                fmt::format("the agent of {} was not upgraded: {}", node.name, attention.refusal));
+                fmt::format("the agent of {} was not upgraded: {}", node.name, watch.refusal));
         return;
     }
     if (const auto why = why_jvm_was_lost(node.incarnation, seen.incarnation, seen.intent);
@@ -48,25 +47,24 @@ void finish(Operation& operation, OperationNode& node, const Attention::Node& at
         now.wall, fmt::format("the agent of {} was upgraded in {:.1f} s", node.name, took.count()));
 }
 
-void look(Operation& operation, OperationNode& node, Attention& all, const Situation& now,
+void look(Operation& operation, OperationNode& node, NodesInHand& nodes, const Situation& now,
           Step& step) {
-    auto& attention =
-        all.nodes.try_emplace(node.name, Attention::Node{.moved = now.now}).first->second;
+    auto& watch = watch_of(nodes, node.name, now.now);
     const auto* const seen = find_node(now.view, node.name);
     if (seen == nullptr) {
         leave_out(operation, node, now.wall, "it is no longer part of the cluster");
         return;
     }
-    if (!attention.sent) {
-        attention.agent_pid = seen->agent_pid;
+    if (!watch.sent) {
+        watch.agent_pid = seen->agent_pid;
     }
-    const bool has_ended = attention.obeyed || !attention.refusal.empty();
-    if (has_ended && (!attention.taken || (seen->heard && *seen->heard > *attention.sent))) {
-        finish(operation, node, attention, *seen, now);
+    const bool has_ended = watch.obeyed || !watch.refusal.empty();
+    if (has_ended && (!watch.taken || (seen->heard && *seen->heard > *watch.sent))) {
+        finish(operation, node, watch, *seen, now);
         return;
     }
-    if (now.now - attention.moved >= operation.progress_deadline) {
-        give_up(operation, now.wall, attention.taken ? kNoProgress : kNodeSilent,
+    if (now.now - watch.moved >= operation.progress_deadline) {
+        give_up(operation, now.wall, watch.taken ? kNoProgress : kNodeSilent,
                 fmt::format("the agent of {} did not come back within {}{}", node.name,
                             format_duration(operation.progress_deadline),
                             seen->silence.empty() ? "" : ": " + seen->silence));
@@ -76,7 +74,7 @@ void look(Operation& operation, OperationNode& node, Attention& all, const Situa
                           .message = fmt::format("the agent of {} is being replaced", node.name),
                           .node = node.name});
     if (!has_ended) {
-        order(operation, node, attention, now, step);
+        order(operation, node, watch, now, step);
     }
 }
 
@@ -90,18 +88,16 @@ std::string why_jvm_was_lost(const std::string& before, const std::string& now,
                              now.empty() ? "gone" : now);
 }
 
-std::optional<Batch> next_agent(Operation& operation, Attention& /*attention*/,
-                                const Situation& /*now*/, Step& /*step*/) {
+Batch next_agent(const Operation& operation) {
     const auto next = std::ranges::find(operation.nodes, Turn::waiting, &OperationNode::turn);
     return Batch{.nodes = {next->name}, .why = "its JVM keeps running"};
 }
 
-bool follow_new_agent(Operation& operation, Attention& attention, const Situation& now,
-                      Step& step) {
+bool follow_new_agent(Operation& operation, NodesInHand& nodes, const Situation& now, Step& step) {
     step.phases.clear();
     for (auto& node : operation.nodes) {
         if (node.turn == Turn::in_hand) {
-            look(operation, node, attention, now, step);
+            look(operation, node, nodes, now, step);
         }
         step.phases.push_back(node.turn == Turn::in_hand ? NodePhase::starting
                                                          : phase_of(node.turn));

@@ -1,19 +1,20 @@
 // New agents under running JVMs, one node after the other. Pure.
 #pragma once
 
-#include <optional>
+#include <string>
+#include <string_view>
 
-#include "coordinator/operations/advance.hpp"
+#include "coordinator/operations/restarts/restart_state.hpp"
+#include "coordinator/operations/step.hpp"
 
 namespace ballast::coordinator {
 
 // Whoever waits: no JVM is touched, so the cluster need not spare anybody.
-std::optional<Batch> next_agent(Operation& operation, Attention& attention, const Situation& now,
-                                Step& step);
+Batch next_agent(const Operation& operation);
 
 // Tells the agent of the node in hand what to become, until the new one says that it is that and
 // reports the same JVM. What fails ends the operation.
-bool follow_new_agent(Operation& operation, Attention& attention, const Situation& now, Step& step);
+bool follow_new_agent(Operation& operation, NodesInHand& nodes, const Situation& now, Step& step);
 
 // Why a new agent has not kept the JVM, given its incarnations. It is empty if it has, or if
 // somebody has stopped the node meanwhile.

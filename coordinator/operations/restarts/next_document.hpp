@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "common/document/document.hpp"
-#include "coordinator/operations/advance.hpp"
 #include "coordinator/operations/journal/operation_book.hpp"
+#include "coordinator/operations/step.hpp"
 
 namespace ballast::coordinator {
 

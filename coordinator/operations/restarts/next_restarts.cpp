@@ -44,7 +44,7 @@ bool shows_document_first(const Operation& operation, const Batch& batch) {
 }
 
 // Waiting does not mend that, and a person has to know of it.
-void halt_where_none_would_start(Operation& operation, Attention& attention, const Situation& now,
+void halt_where_none_would_start(Operation& operation, RestartState& restarts, const Situation& now,
                                  const Step& step) {
     std::set<std::string_view> refused;
     std::set<std::string_view> stuck;
@@ -55,11 +55,11 @@ void halt_where_none_would_start(Operation& operation, Attention& attention, con
         }
     }
     if (stuck.empty() || stuck.size() < refused.size()) {
-        attention.none_would_start.reset();
+        restarts.none_would_start.reset();
         return;
     }
-    const auto since = attention.none_would_start.value_or(now.now);
-    attention.none_would_start = since;
+    const auto since = restarts.none_would_start.value_or(now.now);
+    restarts.none_would_start = since;
     if (now.now - since >= kPasses) {
         const auto told = std::ranges::find(step.waits, kCannotStartAgain, &Blocker::code);
         give_up(operation, now.wall, kCannotStartAgain, told->message);
@@ -67,12 +67,12 @@ void halt_where_none_would_start(Operation& operation, Attention& attention, con
 }
 
 // The operation ends if this lasts, so that it does not hold up repairs and certificate renewals.
-bool waits_for_controller_port(Operation& operation, const Batch& batch, Attention& attention,
+bool waits_for_controller_port(Operation& operation, const Batch& batch, RestartState& restarts,
                                const Situation& now, Step& step) {
     constexpr std::chrono::seconds kBlockedPortPatience{60};
     constexpr std::chrono::minutes kAnnouncementPatience{5};
-    const auto since = std::exchange(attention.switch_refused, std::nullopt).value_or(now.now);
-    const auto blocked = std::exchange(attention.port_blocked, std::nullopt).value_or(now.now);
+    const auto since = std::exchange(restarts.switch_refused, std::nullopt).value_or(now.now);
+    const auto blocked = std::exchange(restarts.port_blocked, std::nullopt).value_or(now.now);
     if (operation.work.kind != OperationKind::apply) {
         return false;
     }
@@ -82,11 +82,11 @@ bool waits_for_controller_port(Operation& operation, const Batch& batch, Attenti
     if (blockers.empty()) {
         return false;
     }
-    attention.switch_refused = since;
+    restarts.switch_refused = since;
     const auto& first = blockers.front();
     const bool is_blocked = first.code == kControllerPortBlocked;
     if (is_blocked) {
-        attention.port_blocked = blocked;
+        restarts.port_blocked = blocked;
     }
     if (now.now - since >= kAnnouncementPatience ||
         (is_blocked && now.now - blocked >= kBlockedPortPatience)) {
@@ -103,16 +103,16 @@ bool waits_for_controller_port(Operation& operation, const Batch& batch, Attenti
 
 }  // namespace
 
-std::optional<Batch> next_restarts(Operation& operation, Attention& attention, const Situation& now,
-                                   Step& step) {
+std::optional<Batch> next_restarts(Operation& operation, const RestartParts& parts,
+                                   const Situation& now, Step& step) {
     auto blocker = just_gone_silent(now.view);
     if (!blocker && waits_for_restarted_node(operation, now, step)) {
         return std::nullopt;
     }
     if (!blocker) {
         // The calm between two batches passes during the watch.
-        blocker = clients_object(operation, attention, now);
-        if (waits_for_clients(operation, attention, now, step)) {
+        blocker = clients_object(operation, parts.canaries, parts.leaders.elected, now);
+        if (waits_for_clients(operation, parts.clients, now, step)) {
             return std::nullopt;
         }
     }
@@ -133,10 +133,10 @@ std::optional<Batch> next_restarts(Operation& operation, Attention& attention, c
     const auto plan = plan_rest(operation, now.view, next);
     if (plan.batches.empty()) {
         step.waits = plan.refused;
-        halt_where_none_would_start(operation, attention, now, step);
+        halt_where_none_would_start(operation, parts.restarts, now, step);
         return std::nullopt;
     }
-    attention.none_would_start.reset();
+    parts.restarts.none_would_start.reset();
     auto batch = plan.batches.front();
     if (shows_document_first(operation, batch)) {
         batch.nodes.resize(1);
@@ -148,7 +148,7 @@ std::optional<Batch> next_restarts(Operation& operation, Attention& attention, c
         step.waits = may.blockers;
         return std::nullopt;
     }
-    if (waits_for_controller_port(operation, batch, attention, now, step)) {
+    if (waits_for_controller_port(operation, batch, parts.restarts, now, step)) {
         return std::nullopt;
     }
     const auto later = servers_wait ? plan_rest(operation, now.view, RollRole::kafka) : RollPlan{};
@@ -157,7 +157,7 @@ std::optional<Batch> next_restarts(Operation& operation, Attention& attention, c
     }
     tell_blind_spots(operation, now);
     if (operation.work.kind == OperationKind::apply) {
-        begin_client_check(operation, attention, now.view);
+        begin_client_check(operation, parts.clients, now.view);
     }
     return batch;
 }

@@ -3,14 +3,15 @@
 
 #include <optional>
 
-#include "coordinator/operations/advance.hpp"
+#include "coordinator/operations/restarts/restart_parts.hpp"
+#include "coordinator/operations/step.hpp"
 #include "coordinator/plan/stops/may_stop.hpp"
 
 namespace ballast::coordinator {
 
 // Empty: `step` says what stands in the way.
-std::optional<Batch> next_restarts(Operation& operation, Attention& attention, const Situation& now,
-                                   Step& step);
+std::optional<Batch> next_restarts(Operation& operation, const RestartParts& parts,
+                                   const Situation& now, Step& step);
 
 StopPolicy stop_policy(const Operation& operation);
 // Whether nodes are waiting, and each of them could be stopped as things are.

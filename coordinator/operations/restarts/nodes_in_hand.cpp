@@ -35,8 +35,14 @@ constexpr std::array<std::string_view, 3> kInTrouble{node_state::kHeld, node_sta
 
 class Follower {
   public:
-    Follower(Operation& operation, Attention& attention, const Situation& now, Step& step)
-        : operation_(operation), attention_(attention), now_(now), step_(step) {}
+    Follower(Operation& operation, const RestartParts& parts, const Situation& now, Step& step)
+        : operation_(operation),
+          restarts_(parts.restarts),
+          leaders_(parts.leaders),
+          clients_may_wait_(parts.canaries.clients_may_wait),
+          quiet_from_(parts.quiet_from),
+          now_(now),
+          step_(step) {}
 
     bool follow() {
         step_.phases.clear();
@@ -52,10 +58,10 @@ class Follower {
             return true;
         }
         if (!step_.waits.empty()) {
-            attention_.leaders_away = 0;  // nobody asks them to return meanwhile
+            leaders_.away = 0;  // nobody asks them to return meanwhile
             return false;
         }
-        if (!leaders_are_back(operation_, attention_, now_, step_)) {
+        if (!leaders_are_back(operation_, leaders_, clients_may_wait_, now_, step_)) {
             return false;
         }
         for (std::size_t i = 0; i < operation_.nodes.size(); ++i) {
@@ -69,7 +75,10 @@ class Follower {
 
   private:
     Operation& operation_;
-    Attention& attention_;
+    RestartState& restarts_;
+    LeaderState& leaders_;
+    std::chrono::milliseconds clients_may_wait_;
+    SteadyTime quiet_from_;
     const Situation& now_;
     Step& step_;
     std::string lost_;
@@ -84,40 +93,38 @@ class Follower {
             cluster && cluster->failed_restarts.contains(node.command_id)) {
             lose(kNodeFailed, cluster->failed_restarts.at(node.command_id));
             node.turn = Turn::waiting;  // A resume tries it again.
-            attention_.nodes.erase(node.name);
+            restarts_.nodes.erase(node.name);
             return NodePhase::waiting;
         }
-        auto& attention =
-            attention_.nodes.try_emplace(node.name, Attention::Node{.moved = now_.now})
-                .first->second;
+        auto& watch = watch_of(restarts_.nodes, node.name, now_.now);
         const auto* const seen = find_node(now_.view, node.name);
         if (seen == nullptr || !is_fresh(now_.view, seen->heard)) {
-            attention.held_since.reset();
+            watch.held_since.reset();
             wait("NODE_SILENT", node, describe_silence(now_.view, {.name = node.name}));
-            give_up(node, attention,
+            give_up(node, watch,
                     now_.view.agentless ? "it is not responding" : "its agent is not responding");
             return NodePhase::stopping;
         }
-        notice(attention, *seen);
+        notice(watch, *seen);
         if (seen->intent == "stopped" && seen->incarnation.empty()) {
-            attention_.nodes.erase(node.name);
+            restarts_.nodes.erase(node.name);
             leave_out(operation_, node, now_.wall,
                       "it was stopped on purpose during the operation");
             return NodePhase::done;
         }
         if (seen->incarnation == node.incarnation) {
-            return node.incarnation.empty() ? start_again(node, attention, *seen)
-                                            : order_restart(node, attention, *seen);
+            return node.incarnation.empty() ? start_again(node, watch, *seen)
+                                            : order_restart(node, watch, *seen);
         }
         if (seen->state != node_state::kServing || !seen->ready) {
             // One probe that failed does not undo what it did until now.
-            if (attention.served && seen->state == node_state::kServing) {
-                attention.moved = now_.now;
+            if (watch.served && seen->state == node_state::kServing) {
+                watch.moved = now_.now;
             }
-            attention.served.reset();
+            watch.served.reset();
             const auto words = state_in_words(*seen);
             wait("STARTING", node, fmt::format("{} is {}", node.name, words));
-            give_up(node, attention, words);
+            give_up(node, watch, words);
             // Who named this node waits for it, and goes on by what it says.
             if ((seen->state == node_state::kHeld && operation_.work.kind != OperationKind::roll) ||
                 is_in_crash_loop(*seen)) {
@@ -129,56 +136,56 @@ class Follower {
         if (!wanted.empty() && seen->config_revision != wanted) {
             return look_at_document(node, *seen);
         }
-        if (!attention.served) {
-            attention.served = seen->heard;
+        if (!watch.served) {
+            watch.served = seen->heard;
         }
-        if (attention.served_first.empty()) {
-            attention.served_first = seen->incarnation;
+        if (watch.served_first.empty()) {
+            watch.served_first = seen->incarnation;
         }
         const bool knows_topics = seen->topics_known.value_or(true);  // older agents do not say
         const auto* const loading = find_symptom(*seen, agent_api::kRemoteIndexLoading);
         const bool is_stuck = loading != nullptr && loading->severity != agent_api::kInformation;
-        if (attention.served_first == seen->incarnation && knows_topics && !is_stuck) {
-            attention.moved = now_.now;
+        if (watch.served_first == seen->incarnation && knows_topics && !is_stuck) {
+            watch.moved = now_.now;
         }
         // Who cancels does not wait for replicas for hours: each later plan looks at them.
         if (operation_.state == OperationState::cancelling &&
-            now_.now - *attention.served >= kCancelledWaits) {
+            now_.now - *watch.served >= kCancelledWaits) {
             return NodePhase::leading;
         }
         if (!knows_topics) {
             const auto words = fmt::format("{} has not loaded the topic metadata yet", node.name);
             wait("TOPICS_NOT_KNOWN", node, words);
-            give_up(node, attention, words);
+            give_up(node, watch, words);
             return NodePhase::catching_up;
         }
         if (loading != nullptr && !(is_stuck && operation_.work.options.allow_unavailable)) {
             const auto words = node.name + " has not loaded the index of tiered storage yet";
             wait(agent_api::kRemoteIndexLoading, node, words);
-            give_up(node, attention, words);
+            give_up(node, watch, words);
             return NodePhase::catching_up;
         }
-        const bool settled = node.role == Role::kafka ? is_in_sync(node, *seen, attention)
-                                                      : is_followed(node, *attention.served);
+        const bool settled = node.role == Role::kafka ? is_in_sync(node, *seen, watch)
+                                                      : is_followed(node, *watch.served);
         return settled ? NodePhase::leading : NodePhase::catching_up;
     }
 
     // The node was down before its turn. If the change does not help it, the fault may be another.
-    NodePhase start_again(OperationNode& node, Attention::Node& attention, const NodeView& seen) {
-        attention.served.reset();
+    NodePhase start_again(OperationNode& node, NodeInHand& watch, const NodeView& seen) {
+        watch.served.reset();
         const auto failure =
-            start_failing_node(restart_order(operation_, node), seen, attention, now_, step_);
+            start_failing_node(restart_order(operation_, node), seen, watch, now_, step_);
         if (failure.empty()) {
-            give_up(node, attention, state_in_words(seen));
+            give_up(node, watch, state_in_words(seen));
             return NodePhase::starting;
         }
-        const bool has_exited_again = attention.taken && seen.crashed > node.began;
+        const bool has_exited_again = watch.taken && seen.crashed > node.began;
         if (has_exited_again || !can_restart_the_rest(operation_, now_.view)) {
             lose(kNodeFailed, fmt::format("{} does not start with the new configuration: {}",
                                           node.name, failure));
             return NodePhase::starting;
         }
-        attention_.nodes.erase(node.name);
+        restarts_.nodes.erase(node.name);
         leave_out(operation_, node, now_.wall, "it was down before, and stays down: " + failure);
         return NodePhase::done;
     }
@@ -188,7 +195,7 @@ class Follower {
         // A node that missed the command to start may still report the refusal of an earlier
         // change.
         if (!seen.document_refused.empty() &&
-            (!node.incarnation.empty() || attention_.nodes[node.name].taken)) {
+            (!node.incarnation.empty() || restarts_.nodes[node.name].taken)) {
             lose(kDocumentRefused, fmt::format("{} failed to start with the new configuration: {}",
                                                node.name, seen.document_refused));
             return NodePhase::starting;
@@ -197,22 +204,21 @@ class Follower {
                                                "the new configuration, and will be restarted again",
                                                node.name));
         node.turn = Turn::waiting;
-        attention_.nodes.erase(node.name);
+        restarts_.nodes.erase(node.name);
         return NodePhase::waiting;
     }
 
     // A node that starts and fails again and again shows nothing new.
-    void notice(Attention::Node& attention, const NodeView& seen) const {
-        const bool is_new = attention.stages.insert(seen.state + " " + seen.code).second;
-        if (is_new || seen.recovered > attention.recovered) {
-            attention.recovered = std::max(attention.recovered, seen.recovered);
-            attention.moved = now_.now;
+    void notice(NodeInHand& watch, const NodeView& seen) const {
+        const bool is_new = watch.stages.insert(seen.state + " " + seen.code).second;
+        if (is_new || seen.recovered > watch.recovered) {
+            watch.recovered = std::max(watch.recovered, seen.recovered);
+            watch.moved = now_.now;
         }
     }
 
-    void give_up(const OperationNode& node, const Attention::Node& attention,
-                 const std::string& words) {
-        if (now_.now - attention.moved < operation_.progress_deadline || !lost_.empty()) {
+    void give_up(const OperationNode& node, const NodeInHand& watch, const std::string& words) {
+        if (now_.now - watch.moved < operation_.progress_deadline || !lost_.empty()) {
             return;
         }
         const auto& cluster = now_.view.agentless;
@@ -240,50 +246,50 @@ class Follower {
         lost_code_ = code;
     }
 
-    NodePhase order_restart(OperationNode& node, Attention::Node& attention, const NodeView& seen) {
+    NodePhase order_restart(OperationNode& node, NodeInHand& watch, const NodeView& seen) {
         if (seen.state == node_state::kDraining) {  // by whichever order
-            attention.taken = true;
-            attention.refusal.clear();
+            watch.taken = true;
+            watch.refusal.clear();
         }
-        if (!attention.refusal.empty()) {
-            return take_back(node, attention);
+        if (!watch.refusal.empty()) {
+            return take_back(node, watch);
         }
         // The controller moves the leaders of one broker after the other, and what it has not told
         // the others yet is lost when it stops itself: it is the last of its batch.
         const auto stopping = still_to_stop();
         if (stopping.front() != node.name) {
-            attention.moved = now_.now;
+            watch.moved = now_.now;
             wait("STOPPING", node,
                  fmt::format("{} will stop after {} has stopped", node.name, stopping.front()));
             return NodePhase::stopping;
         }
-        if (!attention.taken && (!attention.sent || now_.now - *attention.sent >= kOrderAgain)) {
+        if (!watch.taken && (!watch.sent || now_.now - *watch.sent >= kOrderAgain)) {
             if (auto blocker = just_gone_silent(now_.view)) {
                 step_.waits.push_back(*std::move(blocker));
                 return NodePhase::stopping;
             }
             // Its first order may be lost, and what was safe then need not be now.
-            attention.refusal = objection();
-            if (!attention.refusal.empty()) {
-                return take_back(node, attention);
+            watch.refusal = objection();
+            if (!watch.refusal.empty()) {
+                return take_back(node, watch);
             }
             const auto may = may_stop(now_.view, stopping, stop_policy(operation_));
             if (may.answer != Answer::yes) {
-                attention.refusal = may.blockers.front().message;
-                return take_back(node, attention);
+                watch.refusal = may.blockers.front().message;
+                return take_back(node, watch);
             }
             // With ZooKeeper, a reorder stalls clients as long as the stop itself does.
             if (node.role == Role::kafka && has_controllers(now_.view) &&
                 !needs_zookeeper(now_.view) &&
-                !hand_over_leaders(operation_, attention_, now_, step_)) {
-                attention.moved = now_.now;
+                !hand_over_leaders(operation_, leaders_, now_, step_)) {
+                watch.moved = now_.now;
                 return NodePhase::stopping;
             }
-            attention.sent = now_.now;
+            watch.sent = now_.now;
             step_.orders.push_back(restart_order(operation_, node));
         }
         wait("STOPPING", node, fmt::format("{} is being stopped", node.name));
-        give_up(node, attention, fmt::format("it is still {}", seen.state));
+        give_up(node, watch, fmt::format("it is still {}", seen.state));
         return NodePhase::stopping;
     }
 
@@ -312,37 +318,34 @@ class Follower {
 
     // Its turn comes again, but not before the last order that was sent can have no effect any
     // more.
-    NodePhase take_back(OperationNode& node, const Attention::Node& attention) {
-        wait("REFUSED", node,
-             fmt::format("{} was not restarted: {}", node.name, attention.refusal));
-        const auto last = std::max(attention.sent.value_or(SteadyTime{}) + kOrderObeyed,
-                                   attention_.quiet_from);  // an earlier coordinator's
+    NodePhase take_back(OperationNode& node, const NodeInHand& watch) {
+        wait("REFUSED", node, fmt::format("{} was not restarted: {}", node.name, watch.refusal));
+        const auto last = std::max(watch.sent.value_or(SteadyTime{}) + kOrderObeyed,
+                                   quiet_from_);  // an earlier coordinator's
         if (now_.now <= last) {
             return NodePhase::stopping;
         }
         operation_.tell(now_.wall,
-                        fmt::format("{} was not restarted: {}", node.name, attention.refusal));
-        if (attention.would_not_start) {
-            lose(kNodeRefused,
-                 fmt::format("{} was not restarted: {}", node.name, attention.refusal));
-        } else if (attention.disobeys) {
-            note_disobedience(node, attention);
+                        fmt::format("{} was not restarted: {}", node.name, watch.refusal));
+        if (watch.would_not_start) {
+            lose(kNodeRefused, fmt::format("{} was not restarted: {}", node.name, watch.refusal));
+        } else if (watch.disobeys) {
+            note_disobedience(node, watch);
         }
         node.turn = Turn::waiting;
-        attention_.nodes.erase(node.name);
+        restarts_.nodes.erase(node.name);
         return NodePhase::waiting;
     }
 
     // Each turn is the same node's again: without an end to that none of the others had one.
-    void note_disobedience(const OperationNode& node, const Attention::Node& attention) {
+    void note_disobedience(const OperationNode& node, const NodeInHand& watch) {
         auto& [since, last] =
-            attention_.disobeying.try_emplace(node.name, now_.now, now_.now).first->second;
+            restarts_.disobeying.try_emplace(node.name, now_.now, now_.now).first->second;
         since = now_.now - last > kInARow ? now_.now : since;
         last = now_.now;
         if (now_.now - since >= operation_.progress_deadline) {
-            lose(kNodeRefused,
-                 fmt::format("{} cannot be restarted: {}", node.name, attention.refusal));
-            attention_.disobeying.erase(node.name);
+            lose(kNodeRefused, fmt::format("{} cannot be restarted: {}", node.name, watch.refusal));
+            restarts_.disobeying.erase(node.name);
         }
     }
 
@@ -367,9 +370,9 @@ class Follower {
     }
 
     // By metadata that was asked for after the broker was seen serving.
-    bool is_in_sync(const OperationNode& node, const NodeView& seen, Attention::Node& attention) {
+    bool is_in_sync(const OperationNode& node, const NodeView& seen, NodeInHand& watch) {
         const auto& kafka = now_.view.kafka;
-        if (!kafka.taken || *kafka.taken < *attention.served || !is_registered(kafka, seen.id)) {
+        if (!kafka.taken || *kafka.taken < *watch.served || !is_registered(kafka, seen.id)) {
             wait("NOT_SEEN_BY_KAFKA", node,
                  fmt::format("Kafka's metadata does not show {} yet", node.name));
             return false;
@@ -378,9 +381,9 @@ class Follower {
         if (behind.count == 0) {
             return votes_again(seen);
         }
-        if (behind.count < attention.behind.value_or(behind.count + 1)) {
-            attention.behind = behind.count;
-            attention.moved = now_.now;
+        if (behind.count < watch.behind.value_or(behind.count + 1)) {
+            watch.behind = behind.count;
+            watch.moved = now_.now;
         }
         step_.waits.push_back(
             {.code = "CATCHING_UP",
@@ -421,24 +424,24 @@ class Follower {
     }
 
     void finish(OperationNode& node) {
-        attention_.elections = 0;
-        attention_.handover.idle_topics.clear();
-        attention_.leaders_away = 0;
+        leaders_.elections = 0;
+        leaders_.handover.idle_topics.clear();
+        leaders_.away = 0;
         node.turn = Turn::done;
         node.ended = now_.wall;
         const auto took =
             node.began ? std::chrono::duration<double>(now_.wall - *node.began) : seconds{0};
         operation_.tell(now_.wall,
                         fmt::format("{} is back after {:.1f} s", node.name, took.count()));
-        attention_.nodes.erase(node.name);
+        restarts_.nodes.erase(node.name);
     }
 };
 
 }  // namespace
 
-bool follow_nodes_in_hand(Operation& operation, Attention& attention, const Situation& now,
+bool follow_nodes_in_hand(Operation& operation, const RestartParts& parts, const Situation& now,
                           Step& step) {
-    return Follower(operation, attention, now, step).follow();
+    return Follower(operation, parts, now, step).follow();
 }
 
 }  // namespace ballast::coordinator

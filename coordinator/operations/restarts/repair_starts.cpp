@@ -28,41 +28,40 @@ agent_api::DynamicSettings cluster_wide(const BrokerSettings& settings) {
     return changes;
 }
 
-Order restart_order(const Operation& operation, const OperationNode& node) {
+RestartOrder restart_order(const Operation& operation, const OperationNode& node) {
     const auto& document = operation.work.document;
-    Order order{.kind = OrderKind::restart,
-                .node = node.name,
-                .command_id = node.command_id,
-                .incarnation = node.incarnation,
-                .reason = operation.id + (operation.reason.empty() ? "" : ": " + operation.reason),
-                .allow_unavailable = operation.work.options.allow_unavailable,
-                .document = document.text};
+    RestartOrder order{
+        .node = node.name,
+        .command_id = node.command_id,
+        .incarnation = node.incarnation,
+        .reason = operation.id + (operation.reason.empty() ? "" : ": " + operation.reason),
+        .allow_unavailable = operation.work.options.allow_unavailable,
+        .document = document.text};
     if (document.rollout.is_repair && node.role == Role::kafka) {
         order.dynamic = cluster_wide(document.settings);
     }
     return order;
 }
 
-std::string start_failing_node(Order order, const NodeView& seen, Attention::Node& attention,
+std::string start_failing_node(RestartOrder order, const NodeView& seen, NodeInHand& watch,
                                const Situation& now, Step& step) {
     // A start can be blocked for a moment, until the other nodes answer.
     constexpr std::chrono::seconds kHeldAgain{20};
-    if (!attention.refusal.empty()) {
-        return attention.refusal;
+    if (!watch.refusal.empty()) {
+        return watch.refusal;
     }
-    const bool is_held = seen.state == node_state::kHeld && attention.taken;
-    attention.held_since =
-        is_held ? std::optional(attention.held_since.value_or(now.now)) : std::nullopt;
-    if (attention.held_since && now.now - *attention.held_since >= kHeldAgain) {
+    const bool is_held = seen.state == node_state::kHeld && watch.taken;
+    watch.held_since = is_held ? std::optional(watch.held_since.value_or(now.now)) : std::nullopt;
+    if (watch.held_since && now.now - *watch.held_since >= kHeldAgain) {
         return "it is " + state_in_words(seen);
     }
     // If the platform has replaced the pod instead, its new agent still needs the command.
-    const std::chrono::seconds pause{attention.taken ? 5 : 0};
-    if ((!attention.taken || is_held || seen.state == node_state::kBackoff) &&
-        (!attention.sent || now.now - *attention.sent > pause)) {
-        attention.sent = now.now;
+    const std::chrono::seconds pause{watch.taken ? 5 : 0};
+    if ((!watch.taken || is_held || seen.state == node_state::kBackoff) &&
+        (!watch.sent || now.now - *watch.sent > pause)) {
+        watch.sent = now.now;
         order.incarnation.clear();  // The agent refuses it if a JVM has started meanwhile.
-        if (attention.taken && !seen.document_refused.empty()) {
+        if (watch.taken && !seen.document_refused.empty()) {
             order.document.clear();
         }
         step.orders.push_back(std::move(order));

@@ -4,7 +4,8 @@
 
 #include <string>
 
-#include "coordinator/operations/advance.hpp"
+#include "coordinator/operations/restarts/restart_state.hpp"
+#include "coordinator/operations/step.hpp"
 
 namespace ballast::coordinator {
 
@@ -12,11 +13,11 @@ namespace ballast::coordinator {
 Batch nodes_to_start(const Operation& operation, const ClusterView& view);
 
 // The operation's restart of that node, with its configuration and the settings of a repair.
-Order restart_order(const Operation& operation, const OperationNode& node);
+RestartOrder restart_order(const Operation& operation, const OperationNode& node);
 agent_api::DynamicSettings cluster_wide(const BrokerSettings& settings);
 
 // Sends the order until the agent has it. Returns why the node stays down, or an empty text.
-std::string start_failing_node(Order order, const NodeView& seen, Attention::Node& attention,
+std::string start_failing_node(RestartOrder order, const NodeView& seen, NodeInHand& watch,
                                const Situation& now, Step& step);
 
 // Whether a node has failed since the operation restarted it. If its start is blocked, waiting does

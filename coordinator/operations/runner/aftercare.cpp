@@ -1,6 +1,8 @@
 #include "coordinator/operations/runner/aftercare.hpp"
 
 #include <fmt/format.h>
+#include <variant>
+
 #include "coordinator/operations/drains/drained_brokers.hpp"
 #include "coordinator/operations/leaders/replica_orders.hpp"
 #include "coordinator/operations/moves/move_limits.hpp"
@@ -18,14 +20,14 @@ Situation Aftercare::situation(std::uint64_t epoch) const {
 
 boost::asio::awaitable<bool> Aftercare::send(Order order, std::uint64_t epoch,
                                              std::chrono::milliseconds limit) {
-    auto* const agent = parts_.agent(order.node);
+    auto* const agent = parts_.agent(node_of(order));
     if (agent == nullptr) {
         co_return false;
     }
     const auto sent = co_await send_order(*agent, order, epoch, parts_.clock.wall(), limit);
     if (const bool is_refused = !sent && sent.error().kind == ErrorKind::refused;
-        order.kind == OrderKind::reorder && !std::exchange(is_reorder_refused_, is_refused) &&
-        is_refused) {
+        std::holds_alternative<ReorderOrder>(order) &&
+        !std::exchange(is_reorder_refused_, is_refused) && is_refused) {
         parts_.log("the replica order from before a restart cannot be restored yet: " +
                    sent.error().message);
     }
@@ -64,14 +66,16 @@ boost::asio::awaitable<void> Aftercare::lift_limits_left(std::uint64_t epoch) {
         if (auto* const operation = book_.find_to_change(id); operation != nullptr) {
             note_lifted(operation->moves, order);
             parts_.log(fmt::format("{}: removed the replication throttle of {}", id,
-                                   order.topics.empty() ? order.node : "its topics"));
+                                   std::holds_alternative<BrokerThrottleOrder>(order)
+                                       ? node_of(order)
+                                       : "its topics"));
             (void)co_await keep_(*operation);
         }
     }
 }
 
 boost::asio::awaitable<void> Aftercare::restore_orders_left(std::uint64_t epoch) {
-    std::vector<Order> orders;
+    std::vector<ReorderOrder> orders;
     std::vector<std::string> changed;
     for (const auto& operation : book_.all()) {
         const auto before = operation.handover.reordered.size();
@@ -79,8 +83,10 @@ boost::asio::awaitable<void> Aftercare::restore_orders_left(std::uint64_t epoch)
             reorders_.erase(operation.id);
             continue;
         }
-        restore_replica_orders(*book_.find_to_change(operation.id), reorders_[operation.id],
-                               situation(epoch), orders);
+        if (auto restore = restore_replica_orders(*book_.find_to_change(operation.id),
+                                                  reorders_[operation.id], situation(epoch))) {
+            orders.push_back(*std::move(restore));
+        }
         if (operation.handover.reordered.size() != before) {
             changed.push_back(operation.id);
         }

@@ -4,6 +4,7 @@
 
 #include "coordinator/operations/leaders/preferred_leaders.hpp"
 #include "coordinator/operations/runner/operation_runner.hpp"
+#include "coordinator/operations/settings/settings_state.hpp"
 
 namespace ballast::coordinator {
 
@@ -29,7 +30,7 @@ class Aftercare {
     Keep keep_;
     LeaderWatch leaders_;
     SteadyTime lifted_again_{};
-    Attention::StoredSettings overrides_;
+    SettingsStore overrides_;
     std::map<std::string, ReorderWatch> reorders_;  // by operation
     bool is_reorder_refused_ = false;
 

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 #include <algorithm>
+#include <variant>
 #include "coordinator/operations/journal/outdated.hpp"
 #include "coordinator/operations/runner/move_questions.hpp"
 #include "coordinator/operations/runner/send_order.hpp"
@@ -59,16 +60,16 @@ boost::asio::awaitable<void> DrainKeeper::step(std::uint64_t epoch) {
     const auto limit = RunnerTimes{}.answer;
     ElectedPartitions elected;
     for (const auto& order : next.orders) {
-        auto* const agent = parts_.agent(order.node);
+        auto* const agent = parts_.agent(node_of(order));
         if (agent == nullptr) {
             continue;
         }
-        if (order.kind != OrderKind::elect) {
+        if (const auto* const election = std::get_if<ElectionOrder>(&order); election == nullptr) {
             if (const auto sent = co_await send_order(*agent, order, epoch, now.wall, limit);
                 !sent) {
                 watch_.failure = sent.error().message;
             }
-        } else if (auto sent = co_await send_election(*agent, order, limit)) {
+        } else if (auto sent = co_await send_election(*agent, *election, limit)) {
             elected.merge(*sent);
         } else {
             watch_.failure = sent.error().message;

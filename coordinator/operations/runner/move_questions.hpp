@@ -10,9 +10,10 @@
 #include <vector>
 
 #include "common/agent_api/agent.hpp"
-#include "coordinator/operations/advance.hpp"
+#include "coordinator/model/disk_use.hpp"
 #include "coordinator/operations/leaders/handover.hpp"
 #include "coordinator/operations/runner/send_order.hpp"
+#include "coordinator/operations/step.hpp"
 
 namespace ballast::coordinator {
 

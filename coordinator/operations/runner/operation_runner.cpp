@@ -11,9 +11,11 @@
 #include <optional>
 #include <set>
 #include <utility>
+#include <variant>
 
 #include "common/net/blocking.hpp"
 #include "common/net/pause.hpp"
+#include "coordinator/operations/advance.hpp"
 #include "coordinator/operations/journal/outdated.hpp"
 #include "coordinator/operations/moves/move_limits.hpp"
 #include "coordinator/operations/moves/move_measures.hpp"
@@ -57,7 +59,7 @@ struct OperationRunner::State {
     RunnerParts parts;
     RunnerTimes times;
     OperationBook book;
-    Attention attention;
+    RuntimeState runtime;
     Step step;
     std::pair<std::string, OperationState> stepped;  // the operation of that step, and its state
     ElectedPartitions elected;                       // by the last step
@@ -180,8 +182,8 @@ struct OperationRunner::State {
         const auto heard = [](const NodeView& node) { return node.heard.has_value(); };
         co_await look_until([&] { return std::ranges::all_of(parts.view().nodes, heard); },
                             times.first_look);
-        const auto mine =
-            coordinator::take_charge(attention, parts.view(), last_epoch, parts.clock.steady());
+        const auto mine = coordinator::take_charge(runtime.claims, parts.view(), last_epoch,
+                                                   parts.clock.steady());
         CO_TRY_VOID(co_await run_blocking(
             parts.disk, [&journal = parts.journal, mine] { return journal.save_epoch(mine); }));
         epoch = mine;
@@ -202,18 +204,18 @@ struct OperationRunner::State {
             co_return;  // it was taken away meanwhile, or may be
         }
         const auto before = *operation;
-        const auto attended = attention;
+        const auto runtime_before = runtime;
         const auto decided = parts.clock.wall();
         auto next = advance(
-            *operation, attention,
+            *operation, runtime,
             {.view = parts.view(), .epoch = epoch, .now = parts.clock.steady(), .wall = decided});
         tell(*operation, before.history);
         // Nothing leaves before the journal says why.
         if (unkept.contains(id) || *operation != before) {
             stored_documents.try_emplace(id, before.work.document);
             if (const auto kept = co_await keep(*operation); !kept) {
-                attention = attended;
-                attention.excuse(parts.clock.steady());
+                runtime = runtime_before;
+                runtime.excuse(parts.clock.steady());
                 next.waits = {journal_not_written(kept.error())};
                 next.traffic_wanted.clear();
                 step = std::move(next);
@@ -223,14 +225,15 @@ struct OperationRunner::State {
         const auto orders = next.orders;
         step = std::move(next);
         for (const auto& order : orders) {
-            auto* const agent = parts.agent(order.node);
+            auto* const agent = parts.agent(node_of(order));
             if (agent != nullptr) {
                 const auto sent = parts.clock.steady();
                 const auto answer = co_await give(*agent, order, decided);
                 const auto took =
                     std::chrono::ceil<std::chrono::milliseconds>(parts.clock.steady() - sent);
-                note_answer(attention, order, answer, took);
-                has_waited = has_waited || (order.kind == OrderKind::move && took > times.step);
+                note_answer(runtime, order, answer, took);
+                has_waited =
+                    has_waited || (std::holds_alternative<MoveOrder>(order) && took > times.step);
             }
         }
     }
@@ -242,7 +245,7 @@ struct OperationRunner::State {
     net::awaitable<void> measure_moves(std::string id) {
         constexpr std::chrono::seconds kAgain{3};
         if (step.copying.empty()) {
-            attention.moving.copied.clear();
+            runtime.moving.copied.clear();
         }
         if (step.written.empty() || parts.clock.steady() < measured_again) {
             co_return;
@@ -253,7 +256,7 @@ struct OperationRunner::State {
         measures.written = co_await read_disks(brokers(), step.written);
         measured_again = parts.clock.steady() + kAgain;
         if (const auto* const operation = std::as_const(book).find(id)) {
-            note_measures(attention.moving, operation->moves, std::move(measures));
+            note_measures(runtime.moving, operation->moves, std::move(measures));
         }
     }
 
@@ -262,7 +265,7 @@ struct OperationRunner::State {
         const auto* const operation = std::as_const(book).find(id);
         const auto now = parts.clock.steady();
         if (operation == nullptr || now < searched_again ||
-            now - attention.progress.last < kLookForFailures) {
+            now - runtime.progress.last < kLookForFailures) {
             co_return;
         }
         const auto age =
@@ -270,15 +273,15 @@ struct OperationRunner::State {
         const auto& copying = operation->moves.on_disks ? step.written : step.copying;
         auto failures = co_await read_replica_failures(brokers(), copying, age);
         if (!failures.empty()) {  // they are kept until there is progress
-            attention.moving.failures = std::move(failures);
+            runtime.moving.failures = std::move(failures);
         }
         searched_again = parts.clock.steady() + kAgain;
     }
 
     net::awaitable<Result<OrderState>> give(agent_api::Agent& agent, const Order& order,
                                             WallTime decided) {
-        if (order.kind == OrderKind::elect) {
-            CO_TRY(elected, co_await send_election(agent, order, times.answer));
+        if (const auto* const election = std::get_if<ElectionOrder>(&order)) {
+            CO_TRY(elected, co_await send_election(agent, *election, times.answer));
             co_return OrderState::done;
         }
         co_return co_await give_order(parts, times, agent, order, epoch, decided);
@@ -302,7 +305,7 @@ struct OperationRunner::State {
         co_await aftercare.restore_orders_left(epoch);
         const auto* const operation = std::as_const(book).worker();
         if (operation == nullptr || !acts(operation->state)) {
-            attention.rest();
+            runtime.rest();
             if (operation == nullptr || operation->state != OperationState::halted) {
                 step = {};  // else a person wants to see how far its nodes are
             }
@@ -334,7 +337,7 @@ struct OperationRunner::State {
         }
         if (const auto asked = std::exchange(step.traffic_wanted, {}); !asked.empty()) {
             const auto busy = co_await read_traffic(brokers(), asked);
-            note_traffic(attention.handover, parts.view(), asked, busy);
+            note_traffic(runtime.leaders.handover, parts.view(), asked, busy);
             has_waited = true;
         }
         has_waited = has_waited || !elected.empty();
@@ -357,7 +360,7 @@ struct OperationRunner::State {
             const auto* const worker = std::as_const(book).worker();
             const auto kind = worker == nullptr ? OperationKind::roll : worker->work.kind;
             if (const auto may = check_may_act(kind, parts.view()); !may) {
-                attention.excuse(parts.clock.steady());
+                runtime.excuse(parts.clock.steady());
                 step.waits = {{.code = may.error().code, .message = may.error().message}};
             } else if (!changing) {
                 co_await take_turn();

@@ -14,9 +14,9 @@
 
 #include "common/agent_api/agent.hpp"
 #include "common/base/clock.hpp"
-#include "coordinator/operations/advance.hpp"
 #include "coordinator/operations/journal/operation_book.hpp"
 #include "coordinator/operations/journal/operation_journal.hpp"
+#include "coordinator/operations/step.hpp"
 
 namespace ballast::coordinator {
 

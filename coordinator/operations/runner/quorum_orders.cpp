@@ -49,7 +49,7 @@ std::vector<Json::Value> version_requests(const kafka::EpochsByTopic& epochs) {
 
 }  // namespace
 
-net::awaitable<Result<OrderState>> hand_back(AgentByName agents, Order order) {
+net::awaitable<Result<OrderState>> hand_back(AgentByName agents, HandBackOrder order) {
     kafka::EpochsByTopic epochs;
     Json::Value former;
     for (const auto& controller : order.controllers) {

@@ -5,7 +5,7 @@
 #include <functional>
 
 #include "common/agent_api/agent.hpp"
-#include "coordinator/operations/advance.hpp"
+#include "coordinator/operations/step.hpp"
 
 namespace ballast::coordinator {
 
@@ -13,7 +13,7 @@ using AgentByName = std::function<agent_api::Agent*(const std::string& node)>;
 
 // Retires the controllers, gives each partition's znode the version that they had counted, and lets
 // ZooKeeper forget them. Can be repeated. Errors: those of the agents.
-boost::asio::awaitable<Result<OrderState>> hand_back(AgentByName agents, Order order);
+boost::asio::awaitable<Result<OrderState>> hand_back(AgentByName agents, HandBackOrder order);
 
 // To each node that reports other controllers than the cluster has. Its next report tells the
 // outcome.

@@ -1,6 +1,8 @@
 #include "coordinator/operations/runner/send_order.hpp"
 
 #include <json/value.h>
+#include <variant>
+
 #include "common/base/json.hpp"
 #include "common/base/utf8.hpp"
 #include "common/kafka/elect_leaders.hpp"
@@ -54,22 +56,21 @@ Result<OrderState> done(const Result<Value>& answer) {
     return answer ? Result<OrderState>(OrderState::done) : std::unexpected(answer.error());
 }
 
-net::awaitable<Result<OrderState>> send_settings(AskedAgent asked, const Order& order) {
-    BrokerSettings withdrawn;
-    for (const auto& one : order.dynamic) {
-        withdrawn.push_back({.name = one.name});
-    }
-    auto call = order.kind == OrderKind::set ? set_live(asked, order.settings, withdrawn)
-                                             : try_live(asked, order.settings);
-    CO_TRY(const bool in_force, co_await std::move(call));
-    co_return in_force ? OrderState::done : OrderState::accepted;
+agent_api::Command expiring_command(Verb verb, const std::string& id, const std::string& reason,
+                                    std::uint64_t epoch, WallTime decided) {
+    agent_api::Command command{.id = id, .verb = verb, .epoch = epoch};
+    command.reason = utf8_prefix(reason, agent_api::kLongestReason);
+    command.expires = decided + kOrderLife;
+    return command;
 }
 
-net::awaitable<Result<std::string>> send_dynamic(agent_api::Agent& agent, const Order& order,
+net::awaitable<Result<std::string>> send_dynamic(agent_api::Agent& agent,
+                                                 const agent_api::DynamicSettings& changes,
+                                                 const std::string& command_id,
                                                  std::chrono::milliseconds limit) {
     Json::Value body;
-    put_dynamic_settings(order.dynamic, body);
-    body["command"] = order.command_id;
+    put_dynamic_settings(changes, body);
+    body["command"] = command_id;
     return agent.ask({.method = "POST",
                       .target = agent_api::kDynamicSettingsPath,
                       .body = to_json(body),
@@ -77,9 +78,112 @@ net::awaitable<Result<std::string>> send_dynamic(agent_api::Agent& agent, const 
                      limit);
 }
 
+struct Delivery {
+    agent_api::Agent& agent;
+    std::uint64_t epoch;
+    WallTime decided;
+    std::chrono::milliseconds limit;
+};
+
+net::awaitable<Result<OrderState>> deliver_command(Delivery to, agent_api::Command command) {
+    CO_TRY(const auto given, co_await agent_api::give(to.agent, command, to.limit));
+    co_return given.state == "done" ? OrderState::done : OrderState::accepted;
+}
+
+net::awaitable<Result<OrderState>> deliver(Delivery to, const ClaimOrder& order) {
+    return deliver_command(to, to_command(order, to.epoch));
+}
+
+net::awaitable<Result<OrderState>> deliver(Delivery to, const RestartOrder& order) {
+    if (!order.document.empty()) {
+        CO_TRY_VOID(co_await agent_api::offer_document(to.agent, order.command_id, order.document,
+                                                       to.limit));
+    }
+    if (!order.dynamic.empty()) {
+        CO_TRY_VOID(co_await send_dynamic(to.agent, order.dynamic, order.command_id, to.limit));
+    }
+    co_return co_await deliver_command(to, to_command(order, to.epoch, to.decided));
+}
+
+net::awaitable<Result<OrderState>> deliver(Delivery to, const AgentUpgradeOrder& order) {
+    return deliver_command(to, to_command(order, to.epoch, to.decided));
+}
+
+net::awaitable<Result<OrderState>> deliver(Delivery to, const OfferOrder& order) {
+    if (!order.document.empty()) {
+        CO_TRY_VOID(co_await agent_api::offer_document(to.agent, {}, order.document, to.limit));
+    }
+    co_return OrderState::done;
+}
+
+net::awaitable<Result<OrderState>> deliver(Delivery to, const ElectionOrder& order) {
+    co_return done(co_await send_election(to.agent, order, to.limit));
+}
+
+net::awaitable<Result<OrderState>> deliver(Delivery to, const ReorderOrder& order) {
+    co_return done(co_await move_replicas(to.agent, to_request(order.moves), to.limit));
+}
+
+net::awaitable<Result<OrderState>> deliver(Delivery to, const CanaryOrder& /*order*/) {
+    co_return done(co_await agent_api::run_canary(to.agent, kCanaryLease, to.limit));
+}
+
+net::awaitable<Result<OrderState>> deliver(Delivery to, const TrySettingsOrder& order) {
+    const AskedAgent asked{.agent = to.agent, .broker = order.broker, .limit = to.limit};
+    CO_TRY(const bool in_force, co_await try_live(asked, order.settings));
+    co_return in_force ? OrderState::done : OrderState::accepted;
+}
+
+net::awaitable<Result<OrderState>> deliver(Delivery to, const SetSettingsOrder& order) {
+    BrokerSettings withdrawn;
+    for (const auto& one : order.withdrawn) {
+        withdrawn.push_back({.name = one.name});
+    }
+    const AskedAgent asked{.agent = to.agent, .broker = order.broker, .limit = to.limit};
+    CO_TRY(const bool in_force, co_await set_live(asked, order.settings, withdrawn));
+    co_return in_force ? OrderState::done : OrderState::accepted;
+}
+
+net::awaitable<Result<OrderState>> deliver(Delivery to, const StoreSettingsOrder& order) {
+    // The agent may have to wait for two controllers that do not respond.
+    co_return done(co_await send_dynamic(to.agent, order.changes, {}, 3 * to.limit));
+}
+
+net::awaitable<Result<OrderState>> deliver(Delivery to, const VoteOrder& order) {
+    const auto& controller = order.controller;
+    co_return done(
+        co_await change_vote(to.agent, {controller.id, controller.address}, order.adds, to.limit));
+}
+
+net::awaitable<Result<OrderState>> deliver(Delivery to, const StopOrder& order) {
+    return deliver_command(to, to_command(order, to.epoch, to.decided));
+}
+
+net::awaitable<Result<OrderState>> deliver(Delivery /*to*/, const HandBackOrder& /*order*/) {
+    co_return fail(ErrorKind::internal, "this command cannot be sent to a single agent");
+}
+
+net::awaitable<Result<OrderState>> deliver(Delivery to, const MoveOrder& order) {
+    co_return done(co_await move_replicas(to.agent, to_request(order.moves), to.limit));
+}
+
+net::awaitable<Result<OrderState>> deliver(Delivery to, const DiskMoveOrder& order) {
+    co_return done(co_await move_on_disks(to.agent, to_request(order.moves), to.limit));
+}
+
+net::awaitable<Result<OrderState>> deliver(Delivery to, const BrokerThrottleOrder& order) {
+    co_return done(co_await (order.of_disks ? limit_moves_on_disks : limit_moves)(
+        to.agent, order.broker, order.rate, to.limit));
+}
+
+net::awaitable<Result<OrderState>> deliver(Delivery to, const TopicThrottleOrder& order) {
+    co_return done(co_await count_moves(to.agent, order.topics, to.limit));
+}
+
 }  // namespace
 
-net::awaitable<Result<ElectedPartitions>> send_election(agent_api::Agent& agent, const Order& order,
+net::awaitable<Result<ElectedPartitions>> send_election(agent_api::Agent& agent,
+                                                        const ElectionOrder& order,
                                                         std::chrono::milliseconds limit) {
     BrokerChannel channel(agent, BrokerChannel::Use::changes);
     kafka::Exchange exchange(channel, "ballast-coordinator");
@@ -97,82 +201,38 @@ net::awaitable<Result<ElectedPartitions>> send_election(agent_api::Agent& agent,
     co_return elected;
 }
 
-agent_api::Command to_command(const Order& order, std::uint64_t epoch, WallTime decided) {
-    agent_api::Command command{.id = order.command_id, .verb = Verb::claim, .epoch = epoch};
-    if (order.kind == OrderKind::claim) {
-        return command;
-    }
-    command.verb = order.kind == OrderKind::restart ? Verb::restart
-                   : order.kind == OrderKind::stop  ? Verb::stop
-                                                    : Verb::upgrade_agent;
-    command.reason = utf8_prefix(order.reason, agent_api::kLongestReason);
-    command.expires = decided + kOrderLife;
-    if (order.kind == OrderKind::restart) {
-        command.expected_incarnation = order.incarnation;
-        command.allow_unavailable = order.allow_unavailable;
-    } else if (order.kind == OrderKind::upgrade_agent) {
-        command.binary = order.agent.binary;
-        command.sha256 = order.agent.sha256;
-    }
+agent_api::Command to_command(const ClaimOrder& order, std::uint64_t epoch) {
+    return {.id = order.command_id, .verb = Verb::claim, .epoch = epoch};
+}
+
+agent_api::Command to_command(const RestartOrder& order, std::uint64_t epoch, WallTime decided) {
+    auto command = expiring_command(Verb::restart, order.command_id, order.reason, epoch, decided);
+    command.expected_incarnation = order.incarnation;
+    command.allow_unavailable = order.allow_unavailable;
     return command;
+}
+
+agent_api::Command to_command(const AgentUpgradeOrder& order, std::uint64_t epoch,
+                              WallTime decided) {
+    auto command =
+        expiring_command(Verb::upgrade_agent, order.command_id, order.reason, epoch, decided);
+    command.binary = order.agent.binary;
+    command.sha256 = order.agent.sha256;
+    return command;
+}
+
+agent_api::Command to_command(const StopOrder& order, std::uint64_t epoch, WallTime decided) {
+    return expiring_command(Verb::stop, order.command_id, order.reason, epoch, decided);
 }
 
 net::awaitable<Result<OrderState>> send_order(agent_api::Agent& agent, const Order& order,
                                               std::uint64_t epoch, WallTime decided,
                                               std::chrono::milliseconds limit) {
-    switch (order.kind) {
-        case OrderKind::elect:
-            co_return done(co_await send_election(agent, order, limit));
-        case OrderKind::canary:
-            co_return done(co_await agent_api::run_canary(agent, kCanaryLease, limit));
-        case OrderKind::set:
-        case OrderKind::try_settings:
-            co_return co_await send_settings(
-                {.agent = agent, .broker = order.broker, .limit = limit}, order);
-        case OrderKind::store_settings:
-            // The agent may have to wait for two controllers that do not respond.
-            co_return done(co_await send_dynamic(agent, order, 3 * limit));
-        case OrderKind::move:
-        case OrderKind::reorder:
-            co_return done(co_await move_replicas(agent, to_request(order.moves), limit));
-        case OrderKind::move_on_disks:
-            co_return done(co_await move_on_disks(agent, to_request(order.disk_moves), limit));
-        case OrderKind::limit:
-            co_return done(co_await (order.of_disks ? limit_moves_on_disks : limit_moves)(
-                agent, order.broker, order.limit, limit));
-        case OrderKind::limit_topics:
-            co_return done(co_await count_moves(agent, order.topics, limit));
-        case OrderKind::add_vote:
-        case OrderKind::remove_vote: {
-            const auto& controller = order.controllers.front();
-            co_return done(co_await change_vote(agent, {controller.id, controller.address},
-                                                order.kind == OrderKind::add_vote, limit));
-        }
-        case OrderKind::hand_back:
-            co_return fail(ErrorKind::internal, "this command cannot be sent to a single agent");
-        case OrderKind::stop:
-        case OrderKind::claim:
-        case OrderKind::restart:
-        case OrderKind::upgrade_agent:
-        case OrderKind::offer:
-            break;
-    }
-    if (!order.document.empty()) {
-        CO_TRY_VOID(
-            co_await agent_api::offer_document(agent, order.command_id, order.document, limit));
-    }
-    if (order.kind == OrderKind::offer) {
-        co_return OrderState::done;
-    }
-    if (!order.dynamic.empty()) {
-        CO_TRY_VOID(co_await send_dynamic(agent, order, limit));
-    }
-    CO_TRY(const auto command,
-           co_await agent_api::give(agent, to_command(order, epoch, decided), limit));
-    co_return command.state == "done" ? OrderState::done : OrderState::accepted;
+    const Delivery to{.agent = agent, .epoch = epoch, .decided = decided, .limit = limit};
+    return std::visit([&](const auto& one) { return deliver(to, one); }, order);
 }
 
-net::awaitable<Result<void>> check_new_start(agent_api::Agent& agent, const Order& order,
+net::awaitable<Result<void>> check_new_start(agent_api::Agent& agent, const RestartOrder& order,
                                              const ClusterView& view,
                                              std::chrono::milliseconds limit) {
     const auto* const node = find_node(view, order.node);

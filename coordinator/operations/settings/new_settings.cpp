@@ -62,10 +62,10 @@ void begin_spread(SettingsRollout& rollout) {
 // progress throughout, so no pause or other operation can come between an override and its removal.
 class Rollout {
   public:
-    Rollout(Operation& operation, Attention& attention, const Situation& now, Step& step)
+    Rollout(Operation& operation, const SettingsParts& parts, const Situation& now, Step& step)
         : operation_(operation),
           rollout_(operation.work.document.rollout),
-          attention_(attention),
+          parts_(parts),
           now_(now),
           step_(step) {}
 
@@ -89,13 +89,14 @@ class Rollout {
     struct Member {
         OperationNode* node;
         const NodeView* seen;
-        Attention::Node* attention;
+        NodeInHand* watch;
+        SettingsState::Broker* broker;
     };
     using Members = std::vector<Member>;
 
     Operation& operation_;
     SettingsRollout& rollout_;
-    Attention& attention_;
+    SettingsParts parts_;
     const Situation& now_;
     Step& step_;
 
@@ -111,19 +112,17 @@ class Rollout {
                 leave_out(operation_, node, now_.wall, "it is no longer part of the cluster");
                 continue;
             }
-            auto& attention =
-                attention_.nodes.try_emplace(node.name, Attention::Node{.moved = now_.now})
-                    .first->second;
-            if (std::exchange(attention.served_first, seen->incarnation) != seen->incarnation) {
-                attention.has_settings = false;
+            auto& broker = parts_.settings.brokers[node.name];
+            if (std::exchange(broker.incarnation, seen->incarnation) != seen->incarnation) {
+                broker.has_settings = false;
             }
-            if (!attention.has_settings) {
-                attention.served.reset();
+            if (!broker.has_settings) {
+                broker.confirmed.reset();
             }
-            members.push_back({&node, seen, &attention});
-            attention.should_serve = (attention.should_serve || serves(members.back())) &&
-                                     !seen->on_hold && seen->intent != "stopped" &&
-                                     seen->state != node_state::kDraining;
+            members.push_back({&node, seen, &watch_of(parts_.nodes, node.name, now_.now), &broker});
+            broker.should_serve = (broker.should_serve || serves(members.back())) &&
+                                  !seen->on_hold && seen->intent != "stopped" &&
+                                  seen->state != node_state::kDraining;
         }
         std::ranges::sort(members, {}, [&](const Member& one) {
             return std::pair(one.node->name == rollout_.trial_node, one.node);
@@ -136,13 +135,13 @@ class Rollout {
                member.seen->state == node_state::kServing;
     }
     SteadyTime::duration waited(const Member& member) const {
-        return now_.now - member.attention->moved;
+        return now_.now - member.watch->moved;
     }
 
     // Whether a report shows it serving so long after it confirmed the settings.
     bool has_lasted(const Member& member, std::chrono::seconds time) const {
-        const auto since = member.attention->served.value_or(now_.now);
-        member.attention->served = since;
+        const auto since = member.broker->confirmed.value_or(now_.now);
+        member.broker->confirmed = since;
         return member.seen->heard >= since + time;
     }
 
@@ -152,17 +151,15 @@ class Rollout {
                                .node = member.node->name});
     }
 
-    void order(OrderKind kind, const Member& member, const BrokerSettings& settings) {
+    void order_for_all(const Member& member, const BrokerSettings& settings) {
         auto own = override_changes();
         std::erase_if(own, [&](const auto& one) {
             return one.broker != std::to_string(member.seen->id) || one.value;
         });
-        step_.orders.push_back({.kind = kind,
-                                .node = member.node->name,
-                                .command_id = member.node->command_id,
-                                .settings = settings,
-                                .broker = member.seen->id,
-                                .dynamic = std::move(own)});
+        step_.orders.push_back(SetSettingsOrder{.node = member.node->name,
+                                                .broker = member.seen->id,
+                                                .settings = settings,
+                                                .withdrawn = std::move(own)});
     }
 
     // Each override is removed. While the change is taken back, those that it replaced return.
@@ -178,7 +175,7 @@ class Rollout {
 
     // Returns true once the quorum has the settings and none of the overrides.
     bool store(const BrokerSettings& settings) {
-        auto& stored = attention_.stored_settings;
+        auto& stored = parts_.settings.store;
         if (stored.is_done) {
             return true;
         }
@@ -194,10 +191,10 @@ class Rollout {
     // One broker takes the thread pools through their steps, and then the others confirm.
     void send_to_serving(const Members& members, const BrokerSettings& settings) {
         const bool has_one = std::ranges::any_of(
-            members, [](const Member& one) { return one.attention->has_settings; });
+            members, [](const Member& one) { return one.broker->has_settings; });
         for (const auto& member : members) {
-            if (serves(member) && !member.attention->has_settings) {
-                order(OrderKind::set, member, settings);
+            if (serves(member) && !member.broker->has_settings) {
+                order_for_all(member, settings);
                 wait_for(member, "is applying the settings");
                 if (!has_one && waited(member) < kBrokerIsSlow) {
                     return;
@@ -207,7 +204,7 @@ class Rollout {
     }
 
     std::string find_crash(const Members& members) const {
-        for (const auto& [node, seen, attention] : members) {
+        for (const auto& [node, seen, watch, broker] : members) {
             if (!rollout_.is_repair && !node->incarnation.empty() &&
                 seen->incarnation != node->incarnation && seen->crashed) {
                 return fmt::format("{} exited after it got the new settings ({})", node->name,
@@ -218,8 +215,8 @@ class Rollout {
     }
 
     void begin_phase() {
-        attention_.nodes.clear();
-        attention_.stored_settings = {};
+        parts_.nodes.clear();
+        parts_.settings = {};
     }
 
     BrokerSettings restored() const {
@@ -242,7 +239,7 @@ class Rollout {
     // Returns true if the broker has rejected the settings, or has taken too long.
     bool fails(const Member& member) {
         const auto& name = member.node->name;
-        if (const auto& refusal = member.attention->settings_refusal; !refusal.empty()) {
+        if (const auto& refusal = member.broker->refusal; !refusal.empty()) {
             begin_undo(kNodeRefused, fmt::format("{} rejected the settings: {}", name, refusal));
         } else if (waited(member) >= operation_.progress_deadline) {
             begin_undo(
@@ -260,11 +257,11 @@ class Rollout {
     Outcome judge(const Members& members) {
         std::vector<std::string> changed;
         for (const auto& member : members) {
-            if (member.node->role == Role::kafka && member.attention->has_settings) {
+            if (member.node->role == Role::kafka && member.broker->has_settings) {
                 changed.push_back(member.node->name);
             }
         }
-        const auto [outcome, failure] = judge_trial(operation_, attention_.clients, now_, changed);
+        const auto [outcome, failure] = judge_trial(operation_, parts_.clients, now_, changed);
         if (outcome == Outcome::failed && acts(operation_.state)) {
             begin_undo(kClientErrors, failure + " (--allow-client-errors accepts that)");
         }
@@ -277,46 +274,47 @@ class Rollout {
             return;
         }
         if (!serves(member) || !member.seen->ready) {
-            member.attention->has_settings = false;
+            member.broker->has_settings = false;
         }
         const auto clients = judge({member});
         if (clients == Outcome::failed) {
             return;
         }
-        if (member.attention->has_settings && has_lasted(member, kTrialTime) &&
+        if (member.broker->has_settings && has_lasted(member, kTrialTime) &&
             clients == Outcome::passed) {
             operation_.tell(now_.wall, fmt::format("{} has served with the new settings for {}",
                                                    member.node->name, format_duration(kTrialTime)));
             begin_spread(rollout_);
-            begin_client_check(operation_, attention_, now_.view, member.node->name);
+            begin_client_check(operation_, parts_.clients, now_.view, member.node->name);
             begin_phase();
             take_in_hand(row_of(operation_.work.kind).turns, all_waiting(operation_), operation_,
-                         attention_, now_);
+                         parts_.nodes, now_);
             spread(in_progress());
         } else if (!fails(member)) {
             // The repeated request also shows that the broker still answers.
-            order(OrderKind::try_settings, member, rollout_.tried);
+            step_.orders.push_back(TrySettingsOrder{
+                .node = member.node->name, .broker = member.seen->id, .settings = rollout_.tried});
             wait_for(member, "is trying the new settings");
         }
     }
 
     // Returns why the operation does not wait for a node that is not serving, or an empty text.
     std::string tend_absent(const Member& member, bool is_stored) {
-        const auto& [node, seen, attention] = member;
-        if (attention->should_serve && !rollout_.is_repair) {
-            attention->has_settings = false;
+        const auto& [node, seen, watch, broker] = member;
+        if (broker->should_serve && !rollout_.is_repair) {
+            broker->has_settings = false;
             wait_for(member, "has stopped serving");
             return {};
         }
         if (!awaits_start(now_.view, *seen)) {
-            attention->held_since.reset();
-        } else if (rollout_.is_repair || !attention->taken) {
+            watch->held_since.reset();
+        } else if (rollout_.is_repair || !watch->taken) {
             auto start = restart_order(operation_, *node);
             if (rollout_.is_repair && node->role == Role::kafka) {
                 start.dynamic = with_overrides(operation_.work.document.settings);
             }
             return rollout_.is_repair || is_stored
-                       ? start_failing_node(std::move(start), *seen, *attention, now_, step_)
+                       ? start_failing_node(std::move(start), *seen, *watch, now_, step_)
                        : "";
         }
         if (rollout_.is_repair && is_failing(now_.view, *seen) &&
@@ -339,8 +337,7 @@ class Rollout {
     bool have_withdrawn(const Members& members) const {
         return std::ranges::all_of(override_changes(), [&](const auto& one) {
             return !one.value && std::ranges::any_of(members, [&](const Member& member) {
-                return member.attention->has_settings &&
-                       one.broker == std::to_string(member.seen->id);
+                return member.broker->has_settings && one.broker == std::to_string(member.seen->id);
             });
         });
     }
@@ -356,7 +353,7 @@ class Rollout {
                 ? kTrialTime
                 : kWatchAfterTrial;
         const auto has_lasting_settings = [&](const Member& one) {
-            return serves(one) && one.attention->has_settings && has_lasted(one, watch);
+            return serves(one) && one.broker->has_settings && has_lasted(one, watch);
         };
         const auto lasting = std::ranges::count_if(members, has_lasting_settings);
         auto brokers = std::ranges::count_if(
@@ -374,7 +371,7 @@ class Rollout {
                 leave_out(operation_, *member.node, now_.wall, absence);
             } else if (!is_broker && serves(member)) {
                 member.node->turn = Turn::done;
-            } else if (!member.attention->has_settings && fails(member)) {
+            } else if (!member.broker->has_settings && fails(member)) {
                 return;
             }
         }
@@ -403,7 +400,7 @@ class Rollout {
     bool is_stuck(const Members& members) const {
         return std::ranges::none_of(members, [&](const Member& one) { return serves(one); }) ||
                std::ranges::any_of(members, [&](const Member& one) {
-                   return !one.attention->has_settings && waited(one) >= kBrokerIsSlow;
+                   return !one.broker->has_settings && waited(one) >= kBrokerIsSlow;
                });
     }
 
@@ -411,7 +408,7 @@ class Rollout {
         const auto settings = restored();
         bool awaits_broker = false;
         for (const auto& member : members) {
-            const auto& [node, seen, attention] = member;
+            const auto& [node, seen, watch, broker] = member;
             bool may_return =
                 node->role == Role::kafka && (serves(member) || is_failing(now_.view, *seen));
             if (may_return && awaits_start(now_.view, *seen)) {
@@ -420,16 +417,16 @@ class Rollout {
                 start.document.clear();
                 start.dynamic = with_overrides(settings);
                 may_return =
-                    start_failing_node(std::move(start), *seen, *attention, now_, step_).empty();
+                    start_failing_node(std::move(start), *seen, *watch, now_, step_).empty();
             } else if (may_return && !serves(member)) {
                 wait_for(member, "is " + state_in_words(*seen));
             }
-            awaits_broker = awaits_broker || (may_return && !attention->has_settings &&
+            awaits_broker = awaits_broker || (may_return && !broker->has_settings &&
                                               waited(member) < kUndoAwaitsBroker);
         }
         send_to_serving(members, settings);
         const bool is_back = std::ranges::all_of(
-            members, [](const Member& one) { return one.attention->has_settings; });
+            members, [](const Member& one) { return one.broker->has_settings; });
         const bool is_undone = (is_back && have_withdrawn(members)) ||
                                ((is_back || is_stuck(members)) && store(settings));
         if (is_undone ? awaits_broker : waited(members.front()) < kUndoEnds) {
@@ -453,12 +450,12 @@ class Rollout {
 
 }  // namespace
 
-std::optional<Batch> next_settings(Operation& operation, Attention& attention, const Situation& now,
-                                   Step& /*step*/) {
+std::optional<Batch> next_settings(Operation& operation, const SettingsParts& parts,
+                                   const Situation& now) {
     auto batch = all_waiting(operation);
     auto& rollout = operation.work.document.rollout;
-    attention.stored_settings = {};
-    begin_client_check(operation, attention, now.view);
+    parts.settings = {};
+    begin_client_check(operation, parts.clients, now.view);
     if (rollout.trial_node.empty()) {
         begin_spread(rollout);
         return batch;
@@ -488,9 +485,9 @@ std::optional<Batch> next_settings(Operation& operation, Attention& attention, c
     return Batch{.nodes = {broker->name}, .why = batch.why + "; it tries them first"};
 }
 
-bool follow_new_settings(Operation& operation, Attention& attention, const Situation& now,
+bool follow_new_settings(Operation& operation, const SettingsParts& parts, const Situation& now,
                          Step& step) {
-    Rollout(operation, attention, now, step).advance();
+    Rollout(operation, parts, now, step).advance();
     return acts(operation.state) &&
            std::ranges::find(operation.nodes, Turn::in_hand, &OperationNode::turn) ==
                operation.nodes.end();

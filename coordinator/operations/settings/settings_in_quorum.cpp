@@ -56,17 +56,16 @@ std::string outcome_of_undo(const Operation& operation, bool is_undone) {
                  "`ballast diff`";
 }
 
-std::optional<Order> order_to_store(agent_api::DynamicSettings changes,
-                                    Attention::StoredSettings& attention, const Situation& now) {
+std::optional<StoreSettingsOrder> order_to_store(agent_api::DynamicSettings changes,
+                                                 SettingsStore& store, const Situation& now) {
     auto brokers = nodes_of(now.view, Role::kafka);
     std::erase_if(brokers, [&](const NodeView* node) { return !is_fresh(now.view, node->heard); });
-    if (brokers.empty() || now.now - attention.ordered < std::chrono::seconds{1}) {
+    if (brokers.empty() || now.now - store.ordered < std::chrono::seconds{1}) {
         return std::nullopt;
     }
-    attention.ordered = now.now;
-    return Order{.kind = OrderKind::store_settings,
-                 .node = brokers[attention.tries++ % brokers.size()]->name,
-                 .dynamic = std::move(changes)};
+    store.ordered = now.now;
+    return StoreSettingsOrder{.node = brokers[store.tries++ % brokers.size()]->name,
+                              .changes = std::move(changes)};
 }
 
 BrokerSettings settings_given(const OperationBook& book, std::string_view after) {

@@ -10,6 +10,7 @@
 
 #include "coordinator/admin/admin_cluster.hpp"
 #include "coordinator/contract/requests.hpp"
+#include "coordinator/operations/order.hpp"
 #include "coordinator/platform/node_platform.hpp"
 #include "coordinator/reconcile/stage.hpp"
 
@@ -80,7 +81,6 @@ std::vector<ActionRow> split_actions();
 // Refuses to leave combined mode while Kafka cannot unregister controllers.
 Result<void> check_kafka_can_split(const ActionContext& context);
 
-struct Order;
 // Sends an election or a new replica order to the controller. The report is always pending,
 // because the stage reads the result from Kafka's metadata.
 Result<ActionReport> request_leaders(const ActionContext& context, const Order& order);

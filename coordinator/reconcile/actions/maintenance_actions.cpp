@@ -88,8 +88,8 @@ Result<ActionReport> elect_after_maintenance(const ActionContext& context,
         return ActionReport{};
     }
     away.resize(std::min(away.size(), kAtOnce));
-    return request_leaders(context, {.kind = OrderKind::elect,
-                                     .partitions = by_topic(context.view.kafka.partitions, away)});
+    return request_leaders(
+        context, ElectionOrder{.partitions = by_topic(context.view.kafka.partitions, away)});
 }
 
 }  // namespace

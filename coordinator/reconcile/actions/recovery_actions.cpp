@@ -13,7 +13,7 @@
 #include "common/http/target.hpp"
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/admin/node_choice.hpp"
-#include "coordinator/operations/advance.hpp"
+#include "coordinator/operations/order.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/reconcile/actions/action.hpp"
 #include "coordinator/reconcile/recovery_plan.hpp"

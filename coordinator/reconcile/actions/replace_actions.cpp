@@ -14,7 +14,7 @@
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/admin/node_choice.hpp"
 #include "coordinator/agents/controller_vote.hpp"
-#include "coordinator/operations/advance.hpp"
+#include "coordinator/operations/order.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/platform/local/node_layout.hpp"

@@ -126,8 +126,8 @@ Result<ActionReport> elect_sound_replica(const ActionContext& context, const Ope
     const auto& reordered = operation.handover.reordered;
     const auto order =
         !reordered.empty() && reordered.back().from == replica.ids
-            ? Order{.kind = OrderKind::reorder, .moves = {reordered.back()}}
-            : Order{.kind = OrderKind::elect, .partitions = {{replica.topic, {replica.partition}}}};
+            ? Order(ReorderOrder{.moves = {reordered.back()}})
+            : Order(ElectionOrder{.partitions = {{replica.topic, {replica.partition}}}});
     return request_leaders(context, order);
 }
 

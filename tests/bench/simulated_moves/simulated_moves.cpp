@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <cstdlib>
+#include <variant>
 
 #include "coordinator/agents/read_schedule.hpp"
 #include "coordinator/operations/advance.hpp"
@@ -62,10 +63,13 @@ class SimulatedMove {
         while (auto* const operation = book_.worker()) {
             catch_up();
             poll_agents();
-            step_ = advance(*operation, attention_, {.view = view_, .epoch = 1, .now = view_.now});
+            step_ = advance(*operation, runtime_, {.view = view_, .epoch = 1, .now = view_.now});
             for (const auto& order : step_.orders) {
-                std::ranges::for_each(order.moves, [this](const auto& move) { submit(move); });
-                note_answer(attention_, order, OrderState::done);
+                if (const auto* const moving = std::get_if<MoveOrder>(&order)) {
+                    std::ranges::for_each(moving->moves,
+                                          [this](const auto& move) { submit(move); });
+                }
+                note_answer(runtime_, order, OrderState::done);
             }
             view_.now += kStepPause;
         }
@@ -92,7 +96,7 @@ class SimulatedMove {
     ReadSchedule schedule_{1s};
     SteadyTime read_free_;  // One read runs at a time.
     OperationBook book_;
-    Attention attention_;
+    RuntimeState runtime_;
     Step step_;
 
     static std::size_t first_of(const std::string& topic) {

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <utility>
+#include <variant>
 
 #include "coordinator/operations/moves/move_limits.hpp"
 #include "coordinator/operations/moves/move_measures.hpp"
@@ -23,6 +24,17 @@ std::vector<coordinator::Operation> operations_of(const Disk& disk) {
         operations.push_back(operation);
     }
     return operations;
+}
+
+agent_api::Command command_of(const coordinator::Order& order, std::uint64_t epoch,
+                              WallTime decided) {
+    if (const auto* const claim = std::get_if<coordinator::ClaimOrder>(&order)) {
+        return to_command(*claim, epoch);
+    }
+    if (const auto* const restart = std::get_if<coordinator::RestartOrder>(&order)) {
+        return to_command(*restart, epoch, decided);
+    }
+    return to_command(std::get<coordinator::AgentUpgradeOrder>(order), epoch, decided);
 }
 
 }  // namespace
@@ -177,7 +189,7 @@ bool CoordinatorModel::take_charge() {
     if (!std::ranges::all_of(view_.nodes, heard) && parts_.timeline.now() - began_ < kFirstLook) {
         return false;
     }
-    epoch_ = coordinator::take_charge(attention_, view_, disk_.epoch, clock_.steady());
+    epoch_ = coordinator::take_charge(runtime_.claims, view_, disk_.epoch, clock_.steady());
     if (parts_.plant == Plant::epoch_not_raised) {
         epoch_ = std::max<std::uint64_t>(1, disk_.epoch);
     }
@@ -190,7 +202,7 @@ void CoordinatorModel::decide() {
     later(kPeriod / 4, [this] { look(); });
     auto* const operation = book_.worker();
     if (operation == nullptr || !acts(operation->state)) {
-        attention_.rest();
+        runtime_.rest();
         if (operation == nullptr) {
             tend_leaders();
             lift_limits_left();
@@ -204,7 +216,7 @@ void CoordinatorModel::decide() {
     const auto before = *operation;
     const auto decided = clock_.wall();
     const auto step = coordinator::advance(
-        *operation, attention_,
+        *operation, runtime_,
         {.view = view_, .epoch = epoch_, .now = clock_.steady(), .wall = decided});
     if (operation->history.size() > before.history.size()) {
         parts_.trace(fmt::format("epoch {}: {}", epoch_, operation->history.back().text));
@@ -244,7 +256,7 @@ void CoordinatorModel::measure(const coordinator::Moves& moves, const coordinato
         return told;
     };
     note_measures(
-        attention_.moving, moves,
+        runtime_.moving, moves,
         {.copying = read(step.copying), .written = read(step.written), .taken = clock_.steady()});
 }
 
@@ -274,13 +286,14 @@ void CoordinatorModel::lift_limits_left() {
         book_.all(),
         {.view = view_, .epoch = epoch_, .now = clock_.steady(), .wall = clock_.wall()});
     for (const auto& [id, order] : left) {
-        const auto place = place_of(order.node);
+        const auto place = place_of(node_of(order));
         deliver(place, parts_.random.between(1, 40), [this, place, id, order] {
             if (parts_.nodes[place]->serves() && !dead_) {
-                if (order.kind == coordinator::OrderKind::limit_topics) {
-                    parts_.cluster.limit_topics(false);
+                if (const auto* const throttle =
+                        std::get_if<coordinator::BrokerThrottleOrder>(&order)) {
+                    parts_.cluster.limit(throttle->broker, false);
                 } else {
-                    parts_.cluster.limit(order.broker, false);
+                    parts_.cluster.limit_topics(false);
                 }
                 auto& operation = *book_.find_to_change(id);
                 note_lifted(operation.moves, order);
@@ -312,7 +325,7 @@ Result<coordinator::OrderState> CoordinatorModel::reassign(
 void CoordinatorModel::send_to_kafka(std::size_t place, const coordinator::Order& order) {
     using State = coordinator::OrderState;
     const bool is_granted = parts_.plant == Plant::limits_taken_for_granted &&
-                            order.kind != coordinator::OrderKind::move;
+                            !std::holds_alternative<coordinator::MoveOrder>(order);
     if (is_granted) {
         hear(order, State::done);
         if (parts_.random.chance(50)) {
@@ -324,19 +337,20 @@ void CoordinatorModel::send_to_kafka(std::size_t place, const coordinator::Order
             return;
         }
         bool taken = true;
-        if (order.kind == coordinator::OrderKind::set) {
+        if (std::holds_alternative<coordinator::SetSettingsOrder>(order)) {
             taken = parts_.cluster.give_settings() || parts_.plant == Plant::first_step_suffices;
-        } else if (order.kind == coordinator::OrderKind::limit) {
-            if (order.limit > 0) {
-                parts_.on_limit(order.broker, ledger());
+        } else if (const auto* const throttle =
+                       std::get_if<coordinator::BrokerThrottleOrder>(&order)) {
+            if (throttle->rate > 0) {
+                parts_.on_limit(throttle->broker, ledger());
             }
-            parts_.cluster.limit(order.broker, order.limit > 0);
-        } else if (order.kind == coordinator::OrderKind::limit_topics) {
+            parts_.cluster.limit(throttle->broker, throttle->rate > 0);
+        } else if (const auto* const lists = std::get_if<coordinator::TopicThrottleOrder>(&order)) {
             parts_.cluster.limit_topics(std::ranges::any_of(
-                order.topics,
+                lists->topics,
                 [](const coordinator::TopicLimit& topic) { return !topic.senders.empty(); }));
         } else {
-            hear(order, reassign(order.moves));
+            hear(order, reassign(std::get<coordinator::MoveOrder>(order).moves));
             return;
         }
         if (!is_granted) {
@@ -382,42 +396,46 @@ void CoordinatorModel::save(const coordinator::Operation& operation, std::functi
 void CoordinatorModel::hear(const coordinator::Order& order,
                             const Result<coordinator::OrderState>& answer) {
     later(parts_.random.between(1, 40), [this, order, answer] {
-        note_answer(attention_, order, answer);
+        note_answer(runtime_, order, answer);
         if (!answer && parts_.plant == Plant::refusals_passed_over) {
-            pass_over(order.node);
+            pass_over(node_of(order));
         }
     });
 }
 
 void CoordinatorModel::send(const coordinator::Order& order, WallTime decided) {
     using State = coordinator::OrderState;
-    if (order.kind == coordinator::OrderKind::canary) {
+    if (std::holds_alternative<coordinator::CanaryOrder>(order)) {
         return;
     }
-    if (order.kind == coordinator::OrderKind::elect) {
+    if (std::holds_alternative<coordinator::ElectionOrder>(order)) {
         parts_.timeline.after(20, [this] { parts_.cluster.elect_preferred(); });
         return;
     }
-    if (parts_.plant == Plant::orders_sent_once && order.kind == coordinator::OrderKind::restart &&
-        !sent_.insert(order.command_id).second) {
+    const auto* const restart = std::get_if<coordinator::RestartOrder>(&order);
+    if (parts_.plant == Plant::orders_sent_once && restart != nullptr &&
+        !sent_.insert(restart->command_id).second) {
         return;
     }
-    const auto place = place_of(order.node);
-    if (order.kind == coordinator::OrderKind::offer) {
-        deliver(place, parts_.random.between(1, 40),
-                [this, place, order] { parts_.nodes[place]->offer({}, order.document); });
+    const auto place = place_of(node_of(order));
+    if (const auto* const offer = std::get_if<coordinator::OfferOrder>(&order)) {
+        deliver(place, parts_.random.between(1, 40), [this, place, document = offer->document] {
+            parts_.nodes[place]->offer({}, document);
+        });
         return;
     }
-    using enum coordinator::OrderKind;
-    if (order.kind == set || order.kind == limit || order.kind == limit_topics ||
-        order.kind == move) {
+    if (std::holds_alternative<coordinator::SetSettingsOrder>(order) ||
+        std::holds_alternative<coordinator::BrokerThrottleOrder>(order) ||
+        std::holds_alternative<coordinator::TopicThrottleOrder>(order) ||
+        std::holds_alternative<coordinator::MoveOrder>(order)) {
         send_to_kafka(place, order);
         return;
     }
-    const auto body = to_json(coordinator::to_command(order, epoch_, decided));
+    const auto body = to_json(command_of(order, epoch_, decided));
     deliver(place, parts_.random.between(1, 40), [this, place, order, body] {
-        if (!order.document.empty()) {
-            parts_.nodes[place]->offer(order.command_id, order.document);
+        if (const auto* const start = std::get_if<coordinator::RestartOrder>(&order);
+            start != nullptr && !start->document.empty()) {
+            parts_.nodes[place]->offer(start->command_id, start->document);
         }
         parts_.nodes[place]->command(body, [this, order](const Result<std::string>& answer) {
             hear(order, !answer ? Result<State>(std::unexpected(answer.error()))

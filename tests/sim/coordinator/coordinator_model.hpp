@@ -75,7 +75,7 @@ class CoordinatorModel {
     Disk disk_;
     VirtualClock clock_;
     coordinator::OperationBook book_;
-    coordinator::Attention attention_;
+    coordinator::RuntimeState runtime_;
     coordinator::LeaderWatch leaders_;
     coordinator::ClusterView view_;
     std::optional<coordinator::KafkaView> old_kafka_;

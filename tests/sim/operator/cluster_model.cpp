@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 #include <utility>
+#include <variant>
 
 #include "common/cluster/roles.hpp"
 #include "common/document/members.hpp"
@@ -385,64 +386,71 @@ Result<OrderState> ClusterModel::reassign(const std::vector<PartitionMove>& move
 }
 
 Result<OrderState> ClusterModel::ask_kafka(const Order& order) {
-    if (order.kind == OrderKind::move || order.kind == OrderKind::reorder) {
-        return reassign(order.moves);
+    if (const auto* const moving = std::get_if<MoveOrder>(&order)) {
+        return reassign(moving->moves);
     }
-    if (order.kind == OrderKind::limit && order.limit > 0) {
-        throttled_brokers_.insert(order.broker);
-    } else if (order.kind == OrderKind::limit) {
-        throttled_brokers_.erase(order.broker);
-    } else if (order.kind == OrderKind::elect) {
-        elect_preferred(order.partitions);
-    } else if (!order.controllers.empty() &&
-               !set_voter(order.controllers.front().id, order.kind == OrderKind::add_vote)) {
-        return fail(ErrorKind::timed_out, "the controller has not caught up");
+    if (const auto* const reorder = std::get_if<ReorderOrder>(&order)) {
+        return reassign(reorder->moves);
     }
-    for (const auto& topic : order.topics) {
-        if (topic.senders.empty() && topic.takers.empty()) {
-            throttled_topics_.erase(topic.topic);
+    if (const auto* const throttle = std::get_if<BrokerThrottleOrder>(&order)) {
+        if (throttle->rate > 0) {
+            throttled_brokers_.insert(throttle->broker);
         } else {
-            throttled_topics_.insert(topic.topic);
+            throttled_brokers_.erase(throttle->broker);
+        }
+    } else if (const auto* const election = std::get_if<ElectionOrder>(&order)) {
+        elect_preferred(election->partitions);
+    } else if (const auto* const vote = std::get_if<VoteOrder>(&order);
+               vote != nullptr && !set_voter(vote->controller.id, vote->adds)) {
+        return fail(ErrorKind::timed_out, "the controller has not caught up");
+    } else if (const auto* const lists = std::get_if<TopicThrottleOrder>(&order)) {
+        for (const auto& topic : lists->topics) {
+            if (topic.senders.empty() && topic.takers.empty()) {
+                throttled_topics_.erase(topic.topic);
+            } else {
+                throttled_topics_.insert(topic.topic);
+            }
         }
     }
     return OrderState::done;
 }
 
 Result<OrderState> ClusterModel::obey(const Order& order, std::uint64_t epoch) {
-    const auto found = nodes_.find(order.node);
+    const auto found = nodes_.find(node_of(order));
     if (found == nodes_.end() || !found->second.runs) {
         return fail(ErrorKind::unreachable, "connection refused");
     }
     auto& node = found->second;
     check_not_replaced();
-    if (order.kind == OrderKind::claim) {
+    if (std::holds_alternative<ClaimOrder>(order)) {
         node.epoch = epoch;
-    } else if (order.kind == OrderKind::offer) {
-        offer(order.node, order.document);
-    } else if (order.kind == OrderKind::set || order.kind == OrderKind::try_settings ||
-               order.kind == OrderKind::store_settings) {
+    } else if (const auto* const offered = std::get_if<OfferOrder>(&order)) {
+        offer(offered->node, offered->document);
+    } else if (std::holds_alternative<SetSettingsOrder>(order) ||
+               std::holds_alternative<TrySettingsOrder>(order) ||
+               std::holds_alternative<StoreSettingsOrder>(order)) {
         return change_settings(node, order);
-    } else if (order.kind == OrderKind::restart) {
-        if (order.incarnation.empty()) {
-            return start_crashed(node, order);
+    } else if (const auto* const restart = std::get_if<RestartOrder>(&order)) {
+        if (restart->incarnation.empty()) {
+            return start_crashed(node, *restart);
         }
-        if (order.incarnation != std::to_string(node.incarnation)) {
+        if (restart->incarnation != std::to_string(node.incarnation)) {
             return fail(ErrorKind::refused, "another JVM is running", "WRONG_INCARNATION");
         }
         if (voters_.size() > 1) {
-            check_may_stop(order.node);
+            check_may_stop(restart->node);
         }
         if (node.role == Role::kafka) {
             end_session(node.id);
         }
-        if (!order.document.empty()) {
-            offer(order.node, order.document);
+        if (!restart->document.empty()) {
+            offer(restart->node, restart->document);
         }
-        store_settings(order.dynamic);
+        store_settings(restart->dynamic);
         node.crash = {.proven = node.crash.proven};
         start_jvm(node);
         return OrderState::accepted;
-    } else if (order.kind != OrderKind::canary) {
+    } else if (!std::holds_alternative<CanaryOrder>(order)) {
         return serves(node) ? ask_kafka(order)
                             : fail(ErrorKind::unreachable, "the broker is not serving");
     }

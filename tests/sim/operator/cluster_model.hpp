@@ -12,7 +12,7 @@
 #include "common/document/document.hpp"
 #include "coordinator/model/disk_use.hpp"
 #include "coordinator/model/instances.hpp"
-#include "coordinator/operations/advance.hpp"
+#include "coordinator/operations/step.hpp"
 #include "coordinator/plan/changes/generations.hpp"
 #include "coordinator/reconcile/recovery_plan.hpp"
 #include "coordinator/reconcile/stage.hpp"
@@ -234,7 +234,8 @@ class ClusterModel {
     void store_settings(const agent_api::DynamicSettings& changes);
     Result<coordinator::OrderState> change_settings(const Node& node,
                                                     const coordinator::Order& order);
-    Result<coordinator::OrderState> start_crashed(Node& node, const coordinator::Order& order);
+    Result<coordinator::OrderState> start_crashed(Node& node,
+                                                  const coordinator::RestartOrder& order);
     void crash_if_due(Node& node);
     void suffer_settings();
     bool has_current_settings(const Node& node, const document::Document& runs) const;

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <ranges>
 #include <utility>
+#include <variant>
 
 #include "common/base/json.hpp"
 #include "common/document/members.hpp"
@@ -273,8 +274,9 @@ Result<void> CoordinatorModel::steer(const std::string& id, OperationEvent event
 }
 
 Result<OrderState> CoordinatorModel::send(const Order& order) {
-    if (setting_.plant == Plant::throttle_removal_lost && order.kind == OrderKind::limit &&
-        order.limit == 0) {
+    const auto* const throttle = std::get_if<BrokerThrottleOrder>(&order);
+    if (setting_.plant == Plant::throttle_removal_lost && throttle != nullptr &&
+        throttle->rate == 0) {
         return OrderState::done;
     }
     auto answer = cluster_.obey(order, process_.epoch);
@@ -285,20 +287,20 @@ Result<OrderState> CoordinatorModel::send(const Order& order) {
 void CoordinatorModel::step_worker(Operation& operation) {
     const auto view = current_view();
     if (process_.epoch == 0) {
-        stored_epoch_ = take_charge(process_.attention, view, stored_epoch_, view.now);
+        stored_epoch_ = take_charge(process_.runtime.claims, view, stored_epoch_, view.now);
         process_.epoch = stored_epoch_;
     }
     const auto before = operation;
     const auto step =
-        advance(operation, process_.attention,
+        advance(operation, process_.runtime,
                 {.view = view, .epoch = process_.epoch, .now = view.now, .wall = view.wall});
     keep_if_changed(before);
     for (const auto& order : step.orders) {
-        note_answer(process_.attention, order, send(order));
+        note_answer(process_.runtime, order, send(order));
     }
     if (!step.written.empty()) {
         const auto disks = cluster_.disks();
-        note_measures(process_.attention.moving, operation.moves,
+        note_measures(process_.runtime.moving, operation.moves,
                       {.copying = disks, .written = disks, .taken = view.now});
     }
 }
@@ -383,7 +385,7 @@ void CoordinatorModel::step() {
     if (worker != nullptr && acts(worker->state)) {
         step_worker(*worker);
     } else {
-        process_.attention.rest();
+        process_.runtime.rest();
         if (worker == nullptr) {
             lift_throttles_left();
             tend_settings();

@@ -8,6 +8,7 @@
 #include <optional>
 #include <string>
 
+#include "coordinator/operations/advance.hpp"
 #include "coordinator/operations/drains/drain_copies.hpp"
 #include "coordinator/operations/drains/draining.hpp"
 #include "coordinator/plan/changes/document_change.hpp"
@@ -64,7 +65,7 @@ class CoordinatorModel {
     };
     struct Process {
         coordinator::OperationBook book;
-        coordinator::Attention attention = {};
+        coordinator::RuntimeState runtime = {};
         std::map<std::string, coordinator::StageMemory> memories = {};
         std::uint64_t epoch = 0;
         int checked_generation = 0;

@@ -125,9 +125,12 @@ void CoordinatorModel::restore_orders_left() {
         const auto view = current_view();
         auto& operation = *process_.book.find_to_change(known.id);
         const auto before = operation;
-        std::vector<Order> orders;
-        restore_replica_orders(operation, process_.reorders[known.id],
-                               {.view = view, .now = view.now, .wall = view.wall}, orders);
+        std::vector<ReorderOrder> orders;
+        if (const auto restore =
+                restore_replica_orders(operation, process_.reorders[known.id],
+                                       {.view = view, .now = view.now, .wall = view.wall})) {
+            orders.push_back(*restore);
+        }
         leave_to_rebalance(orders, book().worker());
         keep_if_changed(before);
         for (const auto& order : orders) {

@@ -1,6 +1,7 @@
 // Settings that keep a broker from starting or kill it later, and what agents and Kafka do then.
 #include <algorithm>
 #include <utility>
+#include <variant>
 
 #include "coordinator/agents/setting_rules.hpp"
 #include "coordinator/operations/settings/new_settings.hpp"
@@ -73,24 +74,31 @@ void ClusterModel::store_settings(const agent_api::DynamicSettings& changes) {
 }
 
 Result<OrderState> ClusterModel::change_settings(const Node& node, const Order& order) {
-    if (!has_majority() || (order.kind != OrderKind::store_settings && !serves(node))) {
+    const auto* const store = std::get_if<StoreSettingsOrder>(&order);
+    if (!has_majority() || (store == nullptr && !serves(node))) {
         return fail(ErrorKind::unreachable, "no controller is active");
     }
-    const bool is_trial = order.kind == OrderKind::try_settings;
-    if (!is_trial) {
-        store_settings(order.dynamic);
-    }
-    if (is_in_force(order.settings, settings_of(node))) {
+    if (store != nullptr) {
+        store_settings(store->changes);
         return OrderState::done;
     }
-    const auto& value = order.settings.front().value;
+    const auto* const set = std::get_if<SetSettingsOrder>(&order);
+    const bool is_trial = set == nullptr;
+    if (!is_trial) {
+        store_settings(set->withdrawn);
+    }
+    const auto& settings = is_trial ? std::get<TrySettingsOrder>(order).settings : set->settings;
+    if (is_in_force(settings, settings_of(node))) {
+        return OrderState::done;
+    }
+    const auto& value = settings.front().value;
     require(is_trial || value != kKillsAtOnce, "one_broker_first",
             "all brokers got a value that kills at once");
     store_settings({{is_trial ? std::to_string(node.id) : "", kDynamicKey, value}});
     return OrderState::accepted;
 }
 
-Result<OrderState> ClusterModel::start_crashed(Node& node, const Order& order) {
+Result<OrderState> ClusterModel::start_crashed(Node& node, const RestartOrder& order) {
     auto& crash = node.crash;
     if (!crash.has_no_jvm()) {
         return fail(ErrorKind::refused, "a JVM is running", "WRONG_INCARNATION");
@@ -226,8 +234,8 @@ void CoordinatorModel::tend_settings() {
     auto& operation = *process_.book.find_to_change(left->id);
     auto& overrides = operation.work.document.rollout.overrides;
     const auto view = current_view();
-    const auto order = order_to_store(overrides, process_.attention.stored_settings,
-                                      {.view = view, .now = view.now});
+    const auto order =
+        order_to_store(overrides, process_.runtime.settings.store, {.view = view, .now = view.now});
     if (order && send(*order)) {
         overrides.clear();
         keep(operation);

@@ -3,6 +3,7 @@
 #include <json/value.h>
 
 #include "common/base/json.hpp"
+#include "coordinator/operations/advance.hpp"
 #include "coordinator/operations/journal/operation_json.hpp"
 #include "coordinator/operations/restarts/next_document.hpp"
 #include "tests/sim/quorum/quorum_model.hpp"
@@ -50,7 +51,7 @@ class History {
     std::uint64_t epoch_ = 1;
     // In its memory.
     OperationBook book_;
-    Attention attention_;
+    RuntimeState runtime_;
     int moments_ = 0;
     bool is_stormy_ = false;
     bool was_moved_ = false;
@@ -67,8 +68,8 @@ class History {
             kept.push_back(read_operation(text).value());
         }
         book_ = OperationBook(std::move(kept));
-        attention_ = {};
-        epoch_ = take_charge(attention_, model_.view(), epoch_, model_.now());
+        runtime_ = {};
+        epoch_ = take_charge(runtime_.claims, model_.view(), epoch_, model_.now());
         return true;
     }
 
@@ -110,7 +111,7 @@ class History {
     }
 
     void ask(const ClusterView& view) {
-        attention_.rest();
+        runtime_.rest();
         OperationRequest request{.work = {.kind = OperationKind::migrate}};
         if (model_.is_finalized()) {
             has_shrunk_ = has_shrunk_ || model_.voters() == 1;
@@ -135,13 +136,13 @@ class History {
             apply(operation, OperationEvent::cancel, {}, "by a person");
         }
         const auto step =
-            advance(operation, attention_, {.view = view, .epoch = epoch_, .now = view.now});
+            advance(operation, runtime_, {.view = view, .epoch = epoch_, .now = view.now});
         if (operation != before && !keep(operation)) {
             return;
         }
         for (const auto& order : step.orders) {
             const auto answer = model_.obey(order, epoch_, document_.controllers.migration);
-            note_answer(attention_, order,
+            note_answer(runtime_, order,
                         by_chance(15) ? fail(ErrorKind::timed_out, "lost") : answer);
         }
     }

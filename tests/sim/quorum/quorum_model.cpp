@@ -1,5 +1,7 @@
 #include "tests/sim/quorum/quorum_model.hpp"
 
+#include <variant>
+
 #include "common/document/migration.hpp"
 
 namespace ballast::sim::quorum {
@@ -123,33 +125,36 @@ void QuorumModel::check_restart(const std::string& node) {
 
 Result<OrderState> QuorumModel::obey(const Order& order, std::uint64_t epoch,
                                      std::string_view phase) {
-    const auto controller = controllers_.find(order.node);
+    const auto& name = node_of(order);
+    const auto* const restart = std::get_if<RestartOrder>(&order);
+    const auto controller = controllers_.find(name);
     if (controller != controllers_.end() && controller->second.silent_for > 0) {
         return fail(ErrorKind::timed_out, "no answer");
     }
-    if (order.kind == OrderKind::offer && jvms_.contains(order.node)) {
-        jvms_[order.node].offered = order.document;
-    } else if (order.kind == OrderKind::hand_back) {
+    if (const auto* const offer = std::get_if<OfferOrder>(&order);
+        offer != nullptr && jvms_.contains(name)) {
+        jvms_[name].offered = offer->document;
+    } else if (std::holds_alternative<HandBackOrder>(order)) {
         require(std::ranges::none_of(controllers_,
                                      [](const auto& one) { return one.second.has_jvm(); }),
                 "ended");
         is_handed_back_ = true;
-    } else if (!order.controllers.empty()) {
-        controllers_.at(order.controllers.front().name).votes = order.kind == OrderKind::add_vote;
+    } else if (const auto* const vote = std::get_if<VoteOrder>(&order)) {
+        controllers_.at(vote->controller.name).votes = vote->adds;
         require(has_majority(), "majority");
     } else if (controller == controllers_.end()) {
-        if (order.kind == OrderKind::restart) {
-            check_restart(order.node);
-            start(order.node, order.document);
+        if (restart != nullptr) {
+            check_restart(name);
+            start(name, restart->document);
         }
         return cluster_.obey(order, epoch);
-    } else if (order.kind == OrderKind::restart) {
+    } else if (restart != nullptr) {
         require(phase == document::kFinalized.name, "decided");
-        check_restart(order.node);
-        start(order.node, order.document);
+        check_restart(name);
+        start(name, restart->document);
         ++controller->second.life;
         controller->second.starts_in = 2 + below(8);
-    } else if (order.kind == OrderKind::stop) {
+    } else if (std::holds_alternative<StopOrder>(order)) {
         require(phase == document::kReverted.name, "decided");
         require(std::ranges::none_of(
                     jvms_,
@@ -158,7 +163,7 @@ Result<OrderState> QuorumModel::obey(const Order& order, std::uint64_t epoch,
         require(lag_ == 0 || !has_majority(), "level");
         controller->second.is_stopped = true;
         controller->second.ends_in = 1 + below(12);
-    } else if (order.kind == OrderKind::claim) {
+    } else if (std::holds_alternative<ClaimOrder>(order)) {
         controller->second.epoch = epoch;
     }
     return OrderState::done;

@@ -77,7 +77,7 @@ TEST_F(Roll, GoesOneByOneWhereThatIsAsked) {
 TEST_F(Roll, TellsEveryAgentWhoIsInChargeBeforeItStopsAnything) {
     begin();
     tick();
-    EXPECT_EQ(std::ranges::count(step.orders, OrderKind::claim, &Order::kind), 7);
+    EXPECT_EQ(orders_of<ClaimOrder>(step.orders).size(), 7U);
     EXPECT_THAT(cluster.restarted, IsEmpty());
     for (const auto& [name, node] : cluster.nodes) {
         EXPECT_EQ(node.epoch, 7U) << name;
@@ -120,7 +120,7 @@ TEST_F(Roll, HaltsWhenANodeDoesNotComeBackAndTouchesNothingElse) {
 
     // Somebody mends it and goes on.
     cluster.nodes.at("kafka-1").never_back = false;
-    attention = {};
+    runtime = {};
     ASSERT_TRUE(book.steer("roll-1", OperationEvent::resume, "alice", {}));
     ASSERT_TRUE(run());
     EXPECT_EQ(book.all().back().state, OperationState::done);
@@ -164,7 +164,7 @@ TEST_F(Roll, SendsNoOrderAgainOnceAnotherNodeOfTheBatchHasFailed) {
     auto& deaf = cluster.nodes.at("kafka-0");
     auto& first = cluster.nodes.at("kafka-3");
     deaf.deaf = true;
-    while (!attention.nodes["kafka-0"].sent) {
+    while (!runtime.restarts.nodes["kafka-0"].sent) {
         tick();
     }
     first.never_back = true;
@@ -247,7 +247,7 @@ TEST_F(Roll, HaltsWhenANodeStartsAndFailsAgainAndAgain) {
 
 TEST_F(Roll, TellsWhyAnAgentDoesNotTakeItForTheOneInCharge) {
     begin();
-    note_answer(attention, {.kind = OrderKind::claim, .node = "kafka-1"},
+    note_answer(runtime, ClaimOrder{.node = "kafka-1"},
                 fail(ErrorKind::internal, "the disk is full", "NOT_KEPT"));
     tick();
     EXPECT_THAT(step.waits, ::testing::Contains(::testing::Field(
@@ -459,7 +459,7 @@ TEST_F(Roll, IsCarriedOnByTheNextCoordinatorAfterAnyStep) {
     for (int killed_after = 0; killed_after < 120; ++killed_after) {
         cluster = SmallCluster{4, 3, kTwoPairs};
         book = OperationBook{};
-        attention = {};
+        runtime = {};
         epoch = 7;
         begin();
         for (int second = 0; second < killed_after && book.worker() != nullptr; ++second) {
@@ -469,7 +469,7 @@ TEST_F(Roll, IsCarriedOnByTheNextCoordinatorAfterAnyStep) {
             break;
         }
         book = OperationBook({book.all().begin(), book.all().end()});
-        attention = {.quiet_from = cluster.now + kOrderObeyed};
+        runtime = {.claims = {.quiet_from = cluster.now + kOrderObeyed}};
         ++epoch;
         ASSERT_TRUE(run()) << killed_after;
         ASSERT_EQ(cluster.restarted.size(), 7U) << killed_after;

@@ -36,7 +36,8 @@ TEST_F(Upgrade, GivesOneNodeAfterTheOtherANewAgentAndTouchesNoJvm) {
                             return node.second.agent_starts_in > 0;
                         })));
         for (const auto& order : step.orders) {
-            EXPECT_NE(order.kind, OrderKind::canary) << "nobody stops, so nobody need feel it";
+            EXPECT_FALSE(std::holds_alternative<CanaryOrder>(order))
+                << "nobody stops, so nobody need feel it";
         }
     }
     EXPECT_EQ(last().state, OperationState::done);
@@ -77,7 +78,7 @@ TEST_F(Upgrade, TellsAnAgentThatRejectsTheBinaryFromARollback) {
 
 // `ballast update` has just restarted the coordinator.
 TEST_F(Upgrade, DoesNotWaitForTheOrdersOfAnEarlierCoordinator) {
-    attention.quiet_from = cluster.now + seconds{1000};
+    runtime.claims.quiet_from = cluster.now + seconds{1000};
     begin_upgrade({"kafka-0"});
     ASSERT_TRUE(run());
     EXPECT_EQ(upgraded(), 1);
@@ -98,7 +99,7 @@ TEST_F(Upgrade, IsCarriedOnByTheNextCoordinator) {
         tick();
     }
     book = OperationBook({last()});
-    attention = {};
+    runtime = {};
     epoch = 8;
     ASSERT_TRUE(run());
     EXPECT_EQ(last().state, OperationState::done);

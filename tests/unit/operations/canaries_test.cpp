@@ -18,10 +18,8 @@ TEST_F(Roll, AsksNoCanaryOfABrokerThatIsStoppedOnPurposeOrHeld) {
     cluster.nodes.at("kafka-0") = {.starts_in = 1, .never_back = true, .down_as = "HELD"};
     tick();
     std::vector<std::string> asked;
-    for (const auto& order : step.orders) {
-        if (order.kind == OrderKind::canary) {
-            asked.push_back(order.node);
-        }
+    for (const auto& order : orders_of<CanaryOrder>(step.orders)) {
+        asked.push_back(order.node);
     }
     EXPECT_THAT(asked, ElementsAre("kafka-2", "kafka-3"));
 }
@@ -117,7 +115,7 @@ TEST_F(Roll, TakesLongToAcceptALatencyThatBeganAfterARestart) {
 TEST_F(Roll, PausesLongerAfterALongerStall) {
     const auto pause_after = [&](int stall) {
         cluster = SmallCluster{4, 3, kTwoPairs};
-        attention = {};
+        runtime = {};
         book = OperationBook();
         begin({.work = {.options = {.role = RollRole::kafka, .nodes = {"kafka-0"}}}});
         cluster.clients_wait = std::chrono::milliseconds(stall);
@@ -141,7 +139,7 @@ TEST_F(Roll, TakesNoWaitForUsualThatPasses) {
         cluster.now += seconds{second % 5 == 0 ? 3 : 0};
         tick();
     }
-    EXPECT_EQ(attention.clients_may_wait, Attention{}.clients_may_wait);
+    EXPECT_EQ(runtime.canaries.clients_may_wait, kClientsMayWait);
 }
 
 TEST_F(Roll, DoesNotWaitForLeadersForEverWhereClientsAlwaysWait) {

@@ -87,14 +87,14 @@ class ClientsOfAChange : public Roll {
             const auto view = observed();
             if (auto* const operation = book.worker();
                 operation != nullptr && acts(operation->state)) {
-                step = advance(*operation, attention, {view, epoch, cluster.now, wall()});
+                step = advance(*operation, runtime, {view, epoch, cluster.now, wall()});
                 for (const auto& order : step.orders) {
-                    note_answer(attention, order, cluster.obey(order, epoch));
+                    note_answer(runtime, order, cluster.obey(order, epoch));
                 }
                 EXPECT_EQ(read_operation(to_json(to_json_value(*operation))).value().clients,
                           operation->clients);
             } else {
-                attention.rest();
+                runtime.rest();
             }
             cluster.pass();
         }
@@ -167,7 +167,7 @@ TEST_F(ClientsOfAChange, HaltARollingOneAfterOneBrokerWheneverTheCoordinatorRest
         counted.clear();
         start(OperationKind::apply);
         pass(restart);
-        attention = {};
+        runtime = {};
         pass(120);
         ASSERT_EQ(last().state, OperationState::halted) << restart;
         ASSERT_THAT(cluster.restarted, SizeIs(1));

@@ -2,7 +2,10 @@
 
 #include <gmock/gmock.h>
 #include <json/value.h>
+#include <variant>
+
 #include "common/base/json.hpp"
+#include "coordinator/operations/advance.hpp"
 #include "coordinator/operations/drains/draining.hpp"
 #include "coordinator/operations/journal/operation_book.hpp"
 #include "coordinator/operations/journal/operation_json.hpp"
@@ -21,7 +24,7 @@ struct HandoverCluster {
     std::size_t largest_election = 0;
     SteadyTime now = SteadyTime{} + std::chrono::hours{1};
     OperationBook book;
-    Attention attention;
+    RuntimeState runtime;
     ReorderWatch aftercare;
     DrainWatch drains;
     BusyTopics busy;
@@ -69,25 +72,32 @@ struct HandoverCluster {
     }
 
     void obey(const Order& order) {
-        if (order.kind == OrderKind::reorder && !refusal.empty()) {
+        const auto* const reorder = std::get_if<ReorderOrder>(&order);
+        const auto* const election = std::get_if<ElectionOrder>(&order);
+        if (reorder != nullptr && !refusal.empty()) {
             drains.failure = refusal;
             return;
         }
-        note_answer(attention, order, OrderState::accepted);
-        for (const auto& move : order.moves) {
+        note_answer(runtime, order, OrderState::accepted);
+        auto moves = reorder != nullptr ? reorder->moves : std::vector<PartitionMove>();
+        if (const auto* const moving = std::get_if<MoveOrder>(&order)) {
+            moves = moving->moves;
+        }
+        for (const auto& move : moves) {
             auto& replicas = topic.partitions.at(static_cast<std::size_t>(move.partition)).first;
             EXPECT_TRUE(std::ranges::is_permutation(replicas, move.to)) << "data would move";
             replicas = move.to;
         }
-        for (const auto& elected : order.partitions) {
+        for (const auto& elected :
+             election != nullptr ? election->partitions : std::vector<kafka::TopicPartitions>()) {
             largest_election = std::max(largest_election, elected.partitions.size());
             for (const auto number : elected.partitions) {
                 auto& [replicas, isr] = topic.partitions.at(static_cast<std::size_t>(number));
                 std::ranges::rotate(isr, std::ranges::find(isr, replicas.front()));
             }
         }
-        if (order.kind == OrderKind::restart) {
-            const int broker = order.node.back() - '0';
+        if (std::holds_alternative<RestartOrder>(order)) {
+            const int broker = node_of(order).back() - '0';
             led_at_stop.push_back(led_by(broker));
             ++lives.at(static_cast<std::size_t>(broker));
         }
@@ -99,16 +109,20 @@ struct HandoverCluster {
             const Situation situation{.view = seen, .epoch = 1, .now = now};
             auto orders = tend_drains(book, drains, situation, is_stored).orders;
             if (auto* const worker = book.worker(); worker != nullptr && acts(worker->state)) {
-                auto step = advance(*worker, attention, situation);
+                auto step = advance(*worker, runtime, situation);
                 std::ranges::move(step.orders, std::back_inserter(orders));
-                note_traffic(attention.handover, seen, step.traffic_wanted, busy);
+                note_traffic(runtime.leaders.handover, seen, step.traffic_wanted, busy);
                 aftercare = {};
             } else if (operation().work.kind != OperationKind::drain) {
-                attention.rest();
-                restore_replica_orders(operation(), aftercare, situation, orders);
+                runtime.rest();
+                if (const auto restore =
+                        restore_replica_orders(operation(), aftercare, situation)) {
+                    orders.emplace_back(*restore);
+                }
             }
             for (const auto& order : orders) {
-                if (const int late = order.kind == OrderKind::restart ? 0 : delay(); late >= 0) {
+                if (const int late = std::holds_alternative<RestartOrder>(order) ? 0 : delay();
+                    late >= 0) {
                     in_flight.emplace(now + std::chrono::seconds{late}, order);
                 }
             }
@@ -120,7 +134,7 @@ struct HandoverCluster {
 
     void restart_coordinator() {
         operation() = read_operation(to_json(to_json_value(operation()))).value();
-        attention = {};
+        runtime = {};
         drains = {};
         aftercare = {};
     }

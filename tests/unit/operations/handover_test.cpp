@@ -41,9 +41,9 @@ TEST(Handover, IdlePartitionsAreKeptFromADrainedBroker) {
     for (const int drained : {1, 2}) {
         auto view = cluster.view();
         view.own.drained = {drained};
-        Attention attention{.handover = {.began = view.now, .idle_topics = {"orders"}}};
+        LeaderState leaders{.handover = {.began = view.now, .idle_topics = {"orders"}}};
         Step step;
-        hand_over_leaders(cluster.operation(), attention, {.view = view, .now = view.now}, step);
+        hand_over_leaders(cluster.operation(), leaders, {.view = view, .now = view.now}, step);
         EXPECT_EQ(step.elected.contains(2), drained == 1);
         EXPECT_EQ(step.orders.empty(), drained == 2);
     }
@@ -73,28 +73,27 @@ using CountsByTopic = std::map<std::string, std::size_t>;
 
 // Returns what each step of 250 ms elects on broker 0. Kafka carries out the first `succeeding`.
 std::vector<CountsByTopic> elections_of_return(int steps, int succeeding) {
-    Attention attention;
-    note_traffic(attention.handover, view_of_mixed_traffic(0), {"kafka-0"},
-                 {{"kafka-0", {"busy"}}});
-    EXPECT_THAT(attention.handover.idle_topics, ::testing::ElementsAre("idle"));
+    LeaderState leaders;
+    note_traffic(leaders.handover, view_of_mixed_traffic(0), {"kafka-0"}, {{"kafka-0", {"busy"}}});
+    EXPECT_THAT(leaders.handover.idle_topics, ::testing::ElementsAre("idle"));
     auto view = view_of_mixed_traffic(1);
     const auto& table = view.kafka.partitions;
-    attention.handover.began = view.now;
+    leaders.handover.began = view.now;
     auto away = led_by_others(view.kafka, 0);
     std::vector<CountsByTopic> elections;
     for (int i = 0; i < steps; ++i) {
         view.kafka.taken = view.now += std::chrono::milliseconds{250};
         Step step;
-        return_leaders(away, attention, {.view = view, .now = view.now}, step);
+        return_leaders(away, leaders, kClientsMayWait, {.view = view, .now = view.now}, step);
         if (!step.elected.empty()) {
-            EXPECT_EQ(step.elected.at(0), step.orders.at(0).partitions);
+            EXPECT_EQ(step.elected.at(0), std::get<ElectionOrder>(step.orders.at(0)).partitions);
         }
         auto& counts = elections.emplace_back();
         for (const auto& [topic, partitions] : step.elected[0]) {
             counts[topic] += partitions.size();
         }
         std::erase_if(away, [&](std::size_t place) {
-            return i < succeeding && attention.handover.tried.contains(table.name(place));
+            return i < succeeding && leaders.handover.tried.contains(table.name(place));
         });
     }
     return elections;
@@ -105,14 +104,14 @@ TEST(Handover, NoLeaderReturnsToABrokerThatLoadsTheIndexOfTieredStorage) {
     auto& broker = *std::ranges::find(view.nodes, "kafka-0", &NodeView::name);
     broker.symptoms = std::make_shared<agent_api::Symptoms>(agent_api::Symptoms{
         .found = {{.code = agent_api::kRemoteIndexLoading, .severity = "info"}}});
-    Attention attention;
+    LeaderState leaders;
     const auto elects_a_minute_later = [&] {
         view.kafka.taken = view.now += std::chrono::seconds{59};
         for (auto& node : view.nodes) {
             node.heard = view.now;
         }
         Step step;
-        EXPECT_EQ(return_leaders(led_by_others(view.kafka, 0), attention,
+        EXPECT_EQ(return_leaders(led_by_others(view.kafka, 0), leaders, kClientsMayWait,
                                  {.view = view, .now = view.now}, step),
                   LeadersReturn::under_way);
         return !step.elected.empty();

@@ -6,9 +6,11 @@
 #include <json/value.h>
 
 #include <map>
+#include <variant>
 
 #include "common/base/json.hpp"
 #include "common/base/units.hpp"
+#include "coordinator/operations/advance.hpp"
 #include "coordinator/operations/journal/operation_book.hpp"
 #include "coordinator/operations/journal/operation_json.hpp"
 #include "coordinator/operations/moves/move_limits.hpp"
@@ -84,24 +86,24 @@ class MovingCluster {
     }
 
     Result<OrderState> obey(const Order& order) {
-        if (order.node == down) {
+        if (node_of(order) == down) {
             return fail(ErrorKind::unreachable, "it is down");
         }
-        if (order.kind == OrderKind::limit) {
-            limits[order.broker] = order.limit;
+        if (const auto* const throttle = std::get_if<BrokerThrottleOrder>(&order)) {
+            limits[throttle->broker] = throttle->rate;
             std::erase_if(limits, [](const auto& limit) { return limit.second == 0; });
-        } else if (order.kind == OrderKind::limit_topics) {
-            senders = order.topics.front().senders;
-            takers = order.topics.front().takers;
+        } else if (const auto* const lists = std::get_if<TopicThrottleOrder>(&order)) {
+            senders = lists->topics.front().senders;
+            takers = lists->topics.front().takers;
             longest_list = std::max({longest_list, senders.size(), takers.size()});
-        } else if (order.kind == OrderKind::move) {
+        } else if (const auto* const moving = std::get_if<MoveOrder>(&order)) {
             if (!refusal.empty()) {
                 return fail(ErrorKind::refused, refusal);
             }
-            if (std::ranges::count(order.moves.front().to, cordoned) > 0) {
+            if (std::ranges::count(moving->moves.front().to, cordoned) > 0) {
                 return fail(ErrorKind::refused, "it is cordoned", "INVALID_REPLICA_ASSIGNMENT");
             }
-            std::ranges::for_each(order.moves, [this](const auto& move) { reassign(move); });
+            std::ranges::for_each(moving->moves, [this](const auto& move) { reassign(move); });
         }
         return OrderState::done;
     }
@@ -151,7 +153,7 @@ class MovingReplicas : public ::testing::Test {
   protected:
     MovingCluster cluster;
     OperationBook book;
-    Attention attention;
+    RuntimeState runtime;
     Step step;  // the last one
 
     void begin(std::int64_t limit = 0, std::int64_t bytes = 2'000'000) {
@@ -172,10 +174,12 @@ class MovingReplicas : public ::testing::Test {
         const auto view = cluster.view();
         const Situation now{.view = view, .epoch = 7, .now = cluster.now, .wall = {}};
         if (auto* const operation = book.worker()) {
-            step = advance(*operation, attention, now);
+            step = advance(*operation, runtime, now);
             for (const auto& order : step.orders) {
-                note_answer(attention, order, cluster.obey(order),
-                            cluster.request_cost * std::ssize(order.moves));
+                const auto* const moving = std::get_if<MoveOrder>(&order);
+                note_answer(
+                    runtime, order, cluster.obey(order),
+                    cluster.request_cost * (moving == nullptr ? 0 : std::ssize(moving->moves)));
             }
         } else {
             for (const auto& [id, order] : limits_left(book.all(), now)) {
@@ -194,7 +198,7 @@ class MovingReplicas : public ::testing::Test {
     }
     // Another coordinator goes on with what the journal has.
     void crash() {
-        attention = {};
+        runtime = {};
         std::vector<Operation> kept;
         for (const auto& operation : book.all()) {
             kept.push_back(read_operation(to_json(to_json_value(operation))).value());
@@ -212,7 +216,7 @@ class MovingReplicas : public ::testing::Test {
             for (const auto& [broker, topics] : step.written) {
                 measures.written[broker].partitions["t"].assign(kPartitions, second * kMebi);
             }
-            note_measures(attention.moving, book.all().back().moves, std::move(measures));
+            note_measures(runtime.moving, book.all().back().moves, std::move(measures));
         }
     }
     void expect_no_limit() const {

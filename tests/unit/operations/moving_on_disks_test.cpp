@@ -5,7 +5,10 @@
 #include <gmock/gmock.h>
 #include <json/value.h>
 
+#include <variant>
+
 #include "common/base/json.hpp"
+#include "coordinator/operations/advance.hpp"
 #include "coordinator/operations/journal/operation_book.hpp"
 #include "coordinator/operations/journal/operation_json.hpp"
 #include "coordinator/operations/moves/move_limits.hpp"
@@ -31,12 +34,13 @@ struct BrokerWithDisks {
     bool is_down = false;
 
     void obey(const Order& order) {
-        if (order.kind == OrderKind::limit) {
-            EXPECT_TRUE(order.of_disks);
-            limit = order.limit;
+        if (const auto* const throttle = std::get_if<BrokerThrottleOrder>(&order)) {
+            EXPECT_TRUE(throttle->of_disks);
+            limit = throttle->rate;
         }
-        EXPECT_NE(order.kind, OrderKind::limit_topics);
-        for (const auto& move : order.disk_moves) {
+        EXPECT_FALSE(std::holds_alternative<TopicThrottleOrder>(order));
+        const auto* const moving = std::get_if<DiskMoveOrder>(&order);
+        for (const auto& move : moving != nullptr ? moving->moves : std::vector<DiskMove>()) {
             EXPECT_GT(limit, 0);
             auto& replica = replicas.at(static_cast<std::size_t>(move.partition));
             replica.future = move.to == replica.present ? "" : move.to;
@@ -76,7 +80,7 @@ class MovingOnDisks : public ::testing::Test {
   protected:
     std::array<BrokerWithDisks, 2> brokers;
     OperationBook book;
-    Attention attention;
+    RuntimeState runtime;
     Step step;
     int second = 0;
 
@@ -84,7 +88,7 @@ class MovingOnDisks : public ::testing::Test {
     void begin() {
         brokers = {};
         book = OperationBook();
-        attention = {};
+        runtime = {};
         std::vector<DiskMove> moves;
         for (int i = 0; i < 2 * kOnEachBroker; ++i) {
             moves.push_back({"t", i / 2, "/old", "/new", 1000, i % 2});
@@ -111,10 +115,10 @@ class MovingOnDisks : public ::testing::Test {
     void tick(int count = 1) {
         for (; count > 0 && book.worker() != nullptr; --count, ++second) {
             const auto seen = view();
-            step = advance(*book.worker(), attention, {.view = seen, .epoch = 7, .now = seen.now});
+            step = advance(*book.worker(), runtime, {.view = seen, .epoch = 7, .now = seen.now});
             for (const auto& order : step.orders) {
-                brokers.at(order.node == "kafka-0" ? 0 : 1).obey(order);
-                note_answer(attention, order, OrderState::done);
+                brokers.at(node_of(order) == "kafka-0" ? 0 : 1).obey(order);
+                note_answer(runtime, order, OrderState::done);
             }
             Measures measures{.taken = seen.now};
             for (const auto& [id, topics] : step.written) {
@@ -124,7 +128,7 @@ class MovingOnDisks : public ::testing::Test {
                 }
             }
             if (second % 3 == 0) {
-                note_measures(attention.moving, last().moves, std::move(measures));
+                note_measures(runtime.moving, last().moves, std::move(measures));
             }
             std::ranges::for_each(brokers, &BrokerWithDisks::pass);
         }
@@ -156,7 +160,7 @@ TEST_F(MovingOnDisks, SurviveTheirCoordinatorAtAnyMoment) {
         SCOPED_TRACE(moment);
         begin();
         tick(moment);
-        attention = {};
+        runtime = {};
         book = OperationBook({read_operation(to_json(to_json_value(last()))).value()});
         expect_end(OperationState::done, "/new");
     }
@@ -197,7 +201,7 @@ TEST_F(MovingOnDisks, PauseWithoutALimit) {
     EXPECT_EQ(last().state, OperationState::paused);
     EXPECT_EQ(brokers[0].in("/new"), 20);
     EXPECT_EQ(brokers[0].limit, 0);
-    attention.rest();
+    runtime.rest();
     steer(OperationEvent::resume);
     expect_end(OperationState::done, "/new");
 }

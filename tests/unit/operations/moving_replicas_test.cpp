@@ -11,6 +11,7 @@
 #include "coordinator/plan/health/verdict.hpp"
 #include "coordinator/plan/stops/evictions.hpp"
 #include "tests/unit/operations/moving_cluster.hpp"
+#include "tests/unit/operations/orders_of.hpp"
 
 namespace ballast::coordinator::test {
 namespace {
@@ -34,7 +35,7 @@ TEST_F(MovingReplicas, ComeInAWindowThatFollowsTheCanaryIfTheyAreSmall) {
     const auto most_at_once = [&](std::int64_t bytes, int wait) {
         cluster = {};
         book = OperationBook();
-        attention = {};
+        runtime = {};
         cluster.partitions.resize(700);
         cluster.clients_wait = std::chrono::milliseconds{wait};
         begin(0, bytes);
@@ -90,7 +91,7 @@ TEST_F(MovingReplicas, KeepASlowControllerBusyForOnlyASecondAtATime) {
     EXPECT_FALSE(run(4));
     for (int steps = 0; book.worker() != nullptr && steps < 200; ++steps) {
         tick();
-        for (const auto& order : step.orders) {
+        for (const auto& order : orders_of<MoveOrder>(step.orders)) {
             ASSERT_LE(order.moves.size(), 8U);
         }
     }
@@ -145,7 +146,7 @@ TEST_F(MovingReplicas, TellHowFarAndHowFastTheyAre) {
     EXPECT_LT(step.moved.rate, 40'000'000);
     ASSERT_THAT(step.moved.brokers, ::testing::SizeIs(1));
     EXPECT_EQ(step.moved.brokers.at(3).done, 40'000'000);
-    attention.moving.copied[3] = 5000;
+    runtime.moving.copied[3] = 5000;
     tick();
     EXPECT_EQ(step.moved.brokers.at(3).done, 80'005'000) << "with what is on its way";
 }
@@ -164,8 +165,8 @@ TEST_F(MovingReplicas, HaveTheLimitThatWasAskedFor) {
 TEST_F(MovingReplicas, AreNeverSlowerThanClientsWrite) {
     begin();
     tick_while_clients_write(9);
-    EXPECT_EQ(attention.moving.inbound, 3 * kPartitions * kMebi) << "one leader, three that follow";
-    EXPECT_GT(cluster.limits.at(0), attention.moving.inbound);
+    EXPECT_EQ(runtime.moving.inbound, 3 * kPartitions * kMebi) << "one leader, three that follow";
+    EXPECT_GT(cluster.limits.at(0), runtime.moving.inbound);
 }
 
 // Otherwise the throttle grows without bound, and halving it has no effect when clients slow down.
@@ -173,7 +174,7 @@ TEST_F(MovingReplicas, RaiseTheAutomaticThrottleOnlyWhileTheCopiesUseIt) {
     const auto throttle_after_20_seconds = [&](std::int64_t partition_bytes) {
         cluster = {};
         book = OperationBook();
-        attention = {};
+        runtime = {};
         cluster.copy_takes = 8;
         begin(0, partition_bytes);
         for (int second = 0; second < 20; ++second) {
@@ -198,7 +199,7 @@ TEST_F(MovingReplicas, SurviveTheirCoordinatorAtAnyMoment) {
     for (int moment = 1; moment < 25; ++moment) {
         cluster = {};
         book = OperationBook();
-        attention = {};
+        runtime = {};
         begin();
         for (int i = 0; i < moment && book.worker() != nullptr; ++i) {
             tick();
@@ -238,7 +239,7 @@ TEST_F(MovingReplicas, GoBackWhenCancelled) {
     for (const int moment : {2, 5, 8}) {
         cluster = {};
         book = OperationBook();
-        attention = {};
+        runtime = {};
         begin();
         for (int i = 0; i < moment; ++i) {
             tick();
@@ -310,7 +311,7 @@ TEST_F(MovingReplicas, NeverLackAnInSyncReplicaThatCounts) {
         cluster = {};
         cluster.quorum = quorum;
         book = OperationBook();
-        attention = {};
+        runtime = {};
         begin();
         for (int second = 0; book.worker() != nullptr && second < 100; ++second) {
             tick();
@@ -358,13 +359,13 @@ TEST_F(MovingReplicas, AreNamedWithTheRepairIfACancelMustKeepBothSets) {
 TEST_F(MovingReplicas, KeepTwoReassignmentsAfterOneRefusal) {
     cluster.cordoned = 2;
     begin();
-    while (attention.moving.problem.empty()) {
+    while (runtime.moving.problem.empty()) {
         tick();
     }
     cluster.cordoned = -1;
     cluster.down = "kafka-3";
     EXPECT_FALSE(run(20));
-    EXPECT_FALSE(attention.moving.replaces_at_once);
+    EXPECT_FALSE(runtime.moving.replaces_at_once);
 }
 
 TEST_F(MovingReplicas, LeaveACordonedBrokerInOneReassignment) {
@@ -372,7 +373,7 @@ TEST_F(MovingReplicas, LeaveACordonedBrokerInOneReassignment) {
     begin();
     ASSERT_TRUE(run());
     EXPECT_THAT(cluster.replicas(), Each(kAfter));
-    EXPECT_TRUE(attention.moving.replaces_at_once);
+    EXPECT_TRUE(runtime.moving.replaces_at_once);
 }
 
 TEST(AMoveToOtherBrokers, IsHealthyAndLetsABrokerBeEvicted) {

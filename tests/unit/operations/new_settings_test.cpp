@@ -113,7 +113,7 @@ class SettingsTrial : public NewSettings {
     void restart_coordinator() {
         const auto kept = read_operation(to_json(to_json_value(last()))).value();
         EXPECT_EQ(kept, last());
-        attention = {};
+        runtime = {};
         ++epoch;
     }
 };

@@ -79,7 +79,7 @@ TEST_F(NextDocument, IsInTheJournal) {
     EXPECT_EQ(*kept, last());
     EXPECT_EQ(document_of_all(*kept), "opened");
     book = OperationBook({*kept});  // the next coordinator's
-    attention = {};
+    runtime = {};
     ++epoch;
     ASSERT_TRUE(run());
     EXPECT_EQ(last().state, OperationState::done);
@@ -146,10 +146,8 @@ TEST_F(NextDocument, GivesEachRestartAnIdOfItsOwn) {
     std::map<std::string, std::set<std::string>> ids;
     while (book.worker() != nullptr) {
         tick();
-        for (const auto& order : step.orders) {
-            if (order.kind == OrderKind::restart) {
-                ids[order.node].insert(order.command_id);
-            }
+        for (const auto& order : orders_of<RestartOrder>(step.orders)) {
+            ids[order.node].insert(order.command_id);
         }
     }
     EXPECT_THAT(ids, SizeIs(4));

@@ -59,15 +59,17 @@ class ObedientAgent final : public agent_api::Agent {
     std::string name_;
 
     Result<void> obey(const agent_api::Command& command) {
-        Order order{.node = name_, .command_id = command.id};
+        Order order = ClaimOrder{.node = name_, .command_id = command.id};
         if (command.verb == agent_api::Verb::restart) {
-            order.kind = OrderKind::restart;
             ++restarts;
-            order.incarnation = *command.expected_incarnation;
-            order.document = journal_.operations.rbegin()->second.work.document.text;
+            order =
+                RestartOrder{.node = name_,
+                             .command_id = command.id,
+                             .incarnation = *command.expected_incarnation,
+                             .document = journal_.operations.rbegin()->second.work.document.text};
             const auto& nodes = journal_.operations.rbegin()->second.nodes;
             const auto kept = std::ranges::find(nodes, name_, &OperationNode::name);
-            EXPECT_EQ(kept->command_id, order.command_id) << "an order that the journal lacks";
+            EXPECT_EQ(kept->command_id, command.id) << "an order that the journal lacks";
         }
         TRY_VOID(cluster_.obey(order, *command.epoch));
         return {};
@@ -180,8 +182,7 @@ TEST_F(Runner, ReplacesWhatANodeRunsInWhereThatHasChanged) {
         }
         ++replaced;
         co_await first();
-        CO_TRY_VOID(cluster.obey(
-            {.kind = OrderKind::restart, .node = name, .incarnation = name + "/1"}, 1));
+        CO_TRY_VOID(cluster.obey(RestartOrder{.node = name, .incarnation = name + "/1"}, 1));
         co_return true;
     };
     const auto runner = make();

@@ -1,7 +1,9 @@
 // What a coordinator may order and what agents obey are two tables: they say the same.
 #include <gtest/gtest.h>
 
+#include <optional>
 #include <string>
+#include <string_view>
 
 #include "agent/node/command.hpp"
 #include "coordinator/operations/runner/send_order.hpp"
@@ -9,67 +11,53 @@
 namespace ballast::coordinator {
 namespace {
 
-// Without a default: a new kind is an error here until somebody has said what it is.
-bool is_command(OrderKind kind) {
-    switch (kind) {
-        case OrderKind::claim:
-        case OrderKind::restart:
-        case OrderKind::upgrade_agent:
-        case OrderKind::stop:
-            return true;
-        case OrderKind::elect:  // goes to Kafka's controller
-        case OrderKind::offer:
-        case OrderKind::canary:
-        case OrderKind::hand_back:
-        case OrderKind::set:  // to Kafka, as all below
-        case OrderKind::try_settings:
-        case OrderKind::store_settings:
-        case OrderKind::move:
-        case OrderKind::reorder:
-        case OrderKind::limit:
-        case OrderKind::limit_topics:
-        case OrderKind::add_vote:
-        case OrderKind::remove_vote:
-        case OrderKind::move_on_disks:
-            return false;
-    }
-    return false;
-}
-
 // A coordinator gives no order up that an agent would still obey.
 static_assert(kOrderObeyed >= agent::kLongestOrder);
 
-TEST(Orders, OfACoordinatorAreVerbsOfTheAgent) {
-    for (const auto kind :
-         {OrderKind::claim, OrderKind::restart, OrderKind::elect, OrderKind::canary,
-          OrderKind::upgrade_agent, OrderKind::offer, OrderKind::set, OrderKind::move,
-          OrderKind::limit, OrderKind::limit_topics, OrderKind::stop}) {
-        if (!is_command(kind)) {
-            continue;
-        }
-        const Order order{
-            .kind = kind,
-            .node = "kafka-1",
-            .command_id = "roll-3-kafka-1-1",
-            .incarnation = "boot/12/34",
-            .reason = "roll-3: new heap" + std::string(2000, '!'),
-            .allow_unavailable = true,
-            .partitions = {},
-            .agent = {.binary = "/new/ballast-agent", .sha256 = std::string(64, 'a')}};
-        const auto decided = WallTime{} + std::chrono::hours{400'000};
-        const auto command = agent_api::parse_command(to_json(to_command(order, 7, decided)));
-        ASSERT_TRUE(command) << to_string(kind) << ": " << command.error().message;
-        EXPECT_EQ(to_string(command->verb), to_string(kind));
-        EXPECT_EQ(command->id, order.command_id);
-        EXPECT_EQ(command->epoch, 7U);
-        const bool restarts = kind == OrderKind::restart;
-        EXPECT_EQ(command->expires,
-                  kind == OrderKind::claim ? std::nullopt : std::optional(decided + kOrderLife));
-        EXPECT_EQ(command->binary, kind == OrderKind::upgrade_agent ? order.agent.binary : "");
-        EXPECT_TRUE(agent::check_in_time(*command, decided));
-        EXPECT_EQ(command->expected_incarnation.value_or(""), restarts ? order.incarnation : "");
-        EXPECT_EQ(command->allow_unavailable, restarts);
+constexpr WallTime kDecided = WallTime{} + std::chrono::hours{400'000};
+constexpr const char* kCommandId = "roll-3-kafka-1-1";
+
+std::string overlong_reason() {
+    return "roll-3: new heap" + std::string(2000, '!');
+}
+
+// Returns the command as an agent reads it.
+agent_api::Command received(const agent_api::Command& sent, std::string_view verb) {
+    const auto command = agent_api::parse_command(to_json(sent));
+    if (!command) {
+        ADD_FAILURE() << verb << ": " << command.error().message;
+        return {};
     }
+    EXPECT_EQ(to_string(command->verb), verb);
+    EXPECT_EQ(command->id, kCommandId);
+    EXPECT_EQ(command->epoch, 7U);
+    EXPECT_EQ(command->expires,
+              verb == "claim" ? std::nullopt : std::optional(kDecided + kOrderLife));
+    EXPECT_TRUE(agent::check_in_time(*command, kDecided));
+    return *command;
+}
+
+TEST(Orders, OfACoordinatorAreVerbsOfTheAgent) {
+    received(to_command(ClaimOrder{.command_id = kCommandId}, 7), "claim");
+    received(
+        to_command(StopOrder{.command_id = kCommandId, .reason = overlong_reason()}, 7, kDecided),
+        "stop");
+
+    const RestartOrder restart{.command_id = kCommandId,
+                               .incarnation = "boot/12/34",
+                               .reason = overlong_reason(),
+                               .allow_unavailable = true};
+    const auto restarts = received(to_command(restart, 7, kDecided), "restart");
+    EXPECT_EQ(restarts.expected_incarnation, restart.incarnation);
+    EXPECT_TRUE(restarts.allow_unavailable);
+
+    const AgentUpgradeOrder upgrade{
+        .command_id = kCommandId,
+        .reason = overlong_reason(),
+        .agent = {.binary = "/new/ballast-agent", .sha256 = std::string(64, 'a')}};
+    const auto upgrades = received(to_command(upgrade, 7, kDecided), "upgrade_agent");
+    EXPECT_EQ(upgrades.binary, upgrade.agent.binary);
+    EXPECT_EQ(upgrades.sha256, upgrade.agent.sha256);
 }
 
 }  // namespace

@@ -36,7 +36,7 @@ class PreferredLeaders : public ::testing::Test {
             look_after_leaders(watch, {.view = view, .epoch = 0, .now = cluster.now, .wall = {}});
         events.insert(events.end(), step.events.begin(), step.events.end());
         for (const auto& order : step.orders) {
-            EXPECT_EQ(order.kind, OrderKind::elect);
+            EXPECT_TRUE(std::holds_alternative<ElectionOrder>(order));
             EXPECT_TRUE(cluster.obey(order, 0));
         }
         cluster.pass();

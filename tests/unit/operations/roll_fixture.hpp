@@ -5,6 +5,7 @@
 
 #include "coordinator/operations/advance.hpp"
 #include "coordinator/operations/journal/operation_book.hpp"
+#include "tests/unit/operations/orders_of.hpp"
 #include "tests/unit/operations/small_cluster.hpp"
 
 namespace ballast::coordinator::test {
@@ -17,7 +18,7 @@ class Roll : public ::testing::Test {
   protected:
     SmallCluster cluster{4, 3, kTwoPairs};
     OperationBook book;
-    Attention attention;
+    RuntimeState runtime;
     Step step;
     std::uint64_t epoch = 7;
 
@@ -30,10 +31,10 @@ class Roll : public ::testing::Test {
     void tick() {
         auto* const operation = book.worker();
         const auto view = cluster.view();
-        step = advance(*operation, attention,
+        step = advance(*operation, runtime,
                        {.view = view, .epoch = epoch, .now = cluster.now, .wall = {}});
         for (const auto& order : step.orders) {
-            note_answer(attention, order, cluster.obey(order, epoch));
+            note_answer(runtime, order, cluster.obey(order, epoch));
         }
         cluster.pass();
     }

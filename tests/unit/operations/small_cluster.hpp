@@ -6,10 +6,11 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <variant>
 #include <vector>
 
 #include "common/agent_api/symptoms.hpp"
-#include "coordinator/operations/advance.hpp"
+#include "coordinator/operations/step.hpp"
 #include "tests/unit/plan/clusters.hpp"
 
 namespace ballast::coordinator::test {
@@ -122,26 +123,26 @@ class SmallCluster {
 
     // What the agent, or Kafka's controller, answers.
     Result<OrderState> obey(const Order& order, std::uint64_t epoch) {
-        auto& one = nodes.at(order.node);
-        if (order.kind == OrderKind::elect) {
-            elections.push_back({.at = now, .partitions = order.partitions});
+        auto& one = nodes.at(node_of(order));
+        if (const auto* const election = std::get_if<ElectionOrder>(&order)) {
+            elections.push_back({.at = now, .partitions = election->partitions});
             for (auto& [name, any] : nodes) {
                 any.leads = any.leads || obeys_elections;
             }
             return {};
         }
-        if (order.kind == OrderKind::canary) {
+        if (std::holds_alternative<CanaryOrder>(order)) {
             return {};
         }
-        if (order.kind == OrderKind::offer) {
-            one.offered = order.document;
+        if (const auto* const offer = std::get_if<OfferOrder>(&order)) {
+            one.offered = offer->document;
             return OrderState::done;
         }
         if (epoch < one.epoch) {
             return fail(ErrorKind::refused, "an old epoch", "STALE_EPOCH");
         }
         one.epoch = epoch;
-        if (order.kind == OrderKind::claim) {
+        if (std::holds_alternative<ClaimOrder>(order)) {
             return {};
         }
         if (one.deaf) {
@@ -150,41 +151,29 @@ class SmallCluster {
         if (!one.refuses.empty()) {
             return fail(ErrorKind::refused, one.refuses, one.refusal_code);
         }
-        if (order.kind == OrderKind::set && one.is_silenced_by_override && !one.overrides.empty()) {
-            return fail(ErrorKind::unreachable, "the broker has closed the connection");
-        }
-        for (const auto& change : order.dynamic) {
-            if (!change.broker.empty() && order.kind != OrderKind::try_settings) {
-                nodes.at("kafka-" + change.broker).overrides =
-                    change.value ? BrokerSettings{{change.name, change.value}} : BrokerSettings();
+        if (const auto* const set = std::get_if<SetSettingsOrder>(&order)) {
+            if (one.is_silenced_by_override && !one.overrides.empty()) {
+                return fail(ErrorKind::unreachable, "the broker has closed the connection");
             }
-        }
-        if (order.kind == OrderKind::try_settings) {
-            one.overrides = order.settings;
-            return OrderState::done;
-        }
-        if (order.kind == OrderKind::store_settings) {
-            return OrderState::done;
-        }
-        if (order.kind == OrderKind::set) {
-            one.settings = order.settings;
+            change_overrides(set->withdrawn);
+            one.settings = set->settings;
             return one.settings_in-- > 0 ? OrderState::accepted : OrderState::done;
         }
-        if (order.kind == OrderKind::upgrade_agent) {
-            return upgrade(one, order);
+        if (const auto* const trial = std::get_if<TrySettingsOrder>(&order)) {
+            one.overrides = trial->settings;
+            return OrderState::done;
         }
-        if (order.incarnation != order.node + "/" + std::to_string(one.life)) {
-            return fail(ErrorKind::refused, "another JVM runs", "WRONG_INCARNATION");
+        if (const auto* const store = std::get_if<StoreSettingsOrder>(&order)) {
+            change_overrides(store->changes);
+            return OrderState::done;
         }
-        ++one.life;
-        one.starts_in = 5;
-        one.in_sync_in = 8;
-        one.leads = false;
-        if (!order.document.empty() && !one.refuses_document) {
-            one.revision = order.document;
+        if (const auto* const replacement = std::get_if<AgentUpgradeOrder>(&order)) {
+            return upgrade(one, *replacement);
         }
-        restarted.push_back(order.node);
-        return {};
+        if (const auto* const stop = std::get_if<RestartOrder>(&order)) {
+            return restart(one, *stop);
+        }
+        return fail(ErrorKind::refused, "this cluster does not model that order");
     }
 
     void pass() {
@@ -203,8 +192,33 @@ class SmallCluster {
     }
 
   private:
+    void change_overrides(const agent_api::DynamicSettings& changes) {
+        for (const auto& change : changes) {
+            if (!change.broker.empty()) {
+                nodes.at("kafka-" + change.broker).overrides =
+                    change.value ? BrokerSettings{{change.name, change.value}} : BrokerSettings();
+            }
+        }
+    }
+
+    Result<OrderState> restart(Node& one, const RestartOrder& order) {
+        change_overrides(order.dynamic);
+        if (order.incarnation != order.node + "/" + std::to_string(one.life)) {
+            return fail(ErrorKind::refused, "another JVM runs", "WRONG_INCARNATION");
+        }
+        ++one.life;
+        one.starts_in = 5;
+        one.in_sync_in = 8;
+        one.leads = false;
+        if (!order.document.empty() && !one.refuses_document) {
+            one.revision = order.document;
+        }
+        restarted.push_back(order.node);
+        return {};
+    }
+
     // A repeated order tells what became of the first one.
-    static Result<OrderState> upgrade(Node& one, const Order& order) {
+    static Result<OrderState> upgrade(Node& one, const AgentUpgradeOrder& order) {
         if (one.agent_starts_in > 0) {
             return fail(ErrorKind::unreachable, "no agent listens");
         }
