@@ -5,12 +5,12 @@
 #include <string_view>
 #include <system_error>
 
-#include "agent/config/jvm_command.hpp"
 #include "agent/config/memory_limit.hpp"
 #include "common/base/files.hpp"
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
 #include "common/cluster/file_name.hpp"
+#include "common/cluster/heap_for_memory.hpp"
 #include "common/cluster/roles.hpp"
 
 namespace ballast::agent {

@@ -12,6 +12,7 @@
 #include "common/base/bytes.hpp"
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
+#include "common/cluster/heap_for_memory.hpp"
 #include "common/document/pools.hpp"
 #include "common/document/role_settings.hpp"
 #include "common/jvm_options/shell_words.hpp"
@@ -25,27 +26,18 @@ using Words = std::vector<std::string>;
 struct Program {
     std::string_view main_class;
     std::string_view config_file;
-    std::int64_t least_heap;
-    std::int64_t most_heap;
     std::array<std::string_view, 3> option_variables;
 };
 
-// Kafka's page cache needs the rest of the memory; a ZooKeeper holds its tree in the heap.
 constexpr ByRole<Program> kPrograms{
     .kafka = {"kafka.Kafka",
               file_name::kServerProperties,
-              256 * kMebi,
-              6 * kGibi,
               {"KAFKA_JMX_OPTS", "KAFKA_LOG4J_OPTS", "KAFKA_OPTS"}},
     .zookeeper = {"org.apache.zookeeper.server.quorum.QuorumPeerMain",
                   file_name::kZooCfg,
-                  128 * kMebi,
-                  4 * kGibi,
                   {"SERVER_JVMFLAGS", "JVMFLAGS", ""}},
     .controller = {"kafka.Kafka",
                    file_name::kServerProperties,
-                   128 * kMebi,
-                   4 * kGibi,
                    {"KAFKA_JMX_OPTS", "KAFKA_LOG4J_OPTS", "KAFKA_OPTS"}},
 };
 
@@ -363,13 +355,6 @@ class CommandBuilder {
 };
 
 }  // namespace
-
-std::int64_t heap_for_memory(Role role, std::int64_t memory) {
-    const auto& program = kPrograms[role];
-    const auto half = std::clamp(memory / 2, program.least_heap, program.most_heap);
-    // memory / 4 * 3: memory * 3 could overflow.
-    return std::min(half, memory / 4 * 3) / kMebi * kMebi;
-}
 
 Result<JvmCommandLine> build_jvm_command(const JvmInputs& inputs) {
     return CommandBuilder(inputs).build();

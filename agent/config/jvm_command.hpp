@@ -46,9 +46,4 @@ struct JvmCommandLine {
 // path).
 Result<JvmCommandLine> build_jvm_command(const JvmInputs& inputs);
 
-// The heap that follows a memory limit: half of it, since a broker reads and writes through the
-// page cache and a JVM needs metaspace, stacks and buffers; between 256Mi and 6Gi (broker; beyond
-// it only pauses grow), 128Mi and 4Gi (ZooKeeper), and at most 3/4 of a very small limit.
-std::int64_t heap_for_memory(Role role, std::int64_t memory);
-
 }  // namespace ballast::agent

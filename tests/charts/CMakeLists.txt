@@ -11,6 +11,7 @@ ballast_chart_test(version ${here}/check_version.sh ${PROJECT_VERSION} ${CMAKE_R
 ballast_chart_test(golden ${here}/check_golden.py)
 ballast_chart_test(golden.helm3 ${here}/check_golden.py)
 set_tests_properties(charts.golden.helm3 PROPERTIES ENVIRONMENT BALLAST_HELM=helm3)
+ballast_chart_test(addresses ${here}/check_addresses.py)
 ballast_chart_test(policy ${here}/check_policy.py)
 ballast_chart_test(subchart ${here}/check_subchart.py)
 ballast_chart_test(score ${here}/check_score.sh)

@@ -1,5 +1,5 @@
 # Counted as skipped where the programs of `tests/k8s/build` are not there.
-foreach(name images cluster changes controllers quorum api applications zones pools registry)
+foreach(name images cluster changes controllers quorum api applications zones pools registry values)
   add_test(NAME kubernetes.${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.sh)
   set_tests_properties(kubernetes.${name} PROPERTIES LABELS "kubernetes;slow" RUN_SERIAL TRUE
     TIMEOUT 2700 SKIP_RETURN_CODE 77)

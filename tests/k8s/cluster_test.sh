@@ -120,7 +120,7 @@ all_have_memory() {
 roll() {
   ballast topic create outside --partitions 3 --replication-factor 3 --if-not-exists >/dev/null
   kube label node node topology.kubernetes.io/zone=eu-1a --overwrite >/dev/null
-  helm_demo upgrade --set kafka.rack.topologyKey=topology.kubernetes.io/zone,kafka.resources.limits.memory=1200Mi
+  helm_demo upgrade --set kafka.rack.topologyKey=topology.kubernetes.io/zone,kafka.resources.limits.memory=1200Mi "${closed_window[@]}"
   settled # The coordinator can see a new pod some seconds after Kubernetes reports it Ready.
   start_clients
   check "a client outside writes through a roll that loses the coordinator's pod" writes_through_a_roll
@@ -134,10 +134,10 @@ roll() {
 
 missing_image() {
   start_clients
-  helm_demo upgrade --set kafka.image=ballast/none:1
+  helm_demo upgrade --set kafka.image=ballast/none:1 "${closed_window[@]}"
   check "a roll to an image that does not exist halts at the first broker" halts --role kafka --progress-deadline 30s
   check "and leaves the others alone" runs_in_pods 2
-  helm_demo upgrade
+  helm_demo upgrade "${closed_window[@]}"
   check "with the image mended that broker is back" ready
   check "and the roll goes on where it was" resume
   check "clients notice nothing" clients_noticed_nothing

@@ -9,6 +9,7 @@ nodes=$cluster',app.kubernetes.io/component!=coordinator'
 failed=0
 repeats=() # Another scenario covers these steps, so they run only by name or with BALLAST_REPEATS.
 pods=7 # with the coordinator
+closed_window=(--set "operations.window=$(date -u -d '+2 days' +%a) 02:00-03:00")
 
 kube() {
   in_node kubectl "$@"
@@ -142,6 +143,10 @@ uids() {
 
 node_uids() {
   uids | tr ' ' '\n' | grep -v coordinator
+}
+
+replaced_since() { # UIDS: prints how many pods are new
+  comm -13 <(sort <<<"$1") <(node_uids | sort) | grep -c . || true
 }
 
 ready() { # all pods of the cluster

@@ -57,7 +57,7 @@ secured_by_others() {
   check "the cluster runs by the chart's document" applied
   check "a Secret is there" company_secret
   helm_demo upgrade --set 'kafka.secrets[0]=company-tls'
-  check "the pods get it" ballast roll --role kafka --wait
+  check "the pods get it" kube rollout status deploy/demo-coordinator --timeout=600s
   helm_demo upgrade --set 'kafka.secrets[0]=company-tls' --set tls.certificates=/secrets/company-tls --set-json "$listeners"
   check "brokers show the company's certificate" shows_company_certificate 2
   before=$(node_uids)

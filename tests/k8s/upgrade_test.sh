@@ -13,12 +13,12 @@ source "$here/rollback.sh"
 values=(--values "$here/cluster_test.yaml" --set 'kafka.config.plugin\.api\.password=literal-in-values'
   --set-json 'kafka.listeners=[{"name":"login","port":9095,"type":"internal","tls":true,"authentication":"scram-sha-512"}]')
 if [ "${QUORUM:=zookeeper}" = kraft ]; then
-  steps=(install_released keeps_defaults take_over finalized_kafka rollback_to_released_image)
+  steps=(install_released keeps_defaults take_over interrupted_roll rolls_the_rest finalized_kafka rollback_to_released_image)
   other_kafka=4.4.0
   values+=(--set zookeeper.replicas=0)
   pods=4
 else
-  steps=(install_released keeps_defaults take_over rollback_over_new_agents rendered reinstalled)
+  steps=(install_released keeps_defaults take_over interrupted_roll rolls_the_rest rollback_over_new_agents rendered reinstalled)
   other_kafka=
   values+=(--set zookeeper.replicas=1)
   pods=5
@@ -46,9 +46,9 @@ keeps_defaults() {
   start_clients
   processes=$(jvms)
   check "an upgrade with --reuse-values succeeds" \
-    in_node helm upgrade demo "$chart" --reuse-values --set image.repository=ballast --wait
+    in_node helm upgrade demo "$chart" --reuse-values --set image.repository=ballast --wait "${closed_window[@]}"
   check "and keeps the version and the plaintext clients" is_as_released
-  check "an upgrade with the old values succeeds" helm_waits upgrade
+  check "an upgrade with the old values succeeds" helm_waits upgrade "${closed_window[@]}"
   check "and keeps them too" is_as_released
   check "a record is written and read" in_node helm test demo
   check "a port that needs no login is found" fails_with 'answers a Kafka request in plaintext' \
@@ -56,8 +56,8 @@ keeps_defaults() {
   check "Helm warns of the literal secret" prints 'plugin.api.password is a literal secret' in_node helm get notes demo
   check "and so does health" prints LITERAL_SECRET ballast health
   check "a second one is refused" fails_with 'other.password is a literal secret' \
-    helm_waits upgrade --set 'kafka.config.other\.password=literal'
-  check "but other changes go on" helm_waits upgrade --set 'kafka.config.num\.io\.threads=9'
+    helm_waits upgrade --set 'kafka.config.other\.password=literal' "${closed_window[@]}"
+  check "but other changes are accepted" helm_waits upgrade --set 'kafka.config.num\.io\.threads=9' "${closed_window[@]}"
   check "no state ConfigMap has the secret" \
     lacks literal-in-values kube get configmap demo-{born,operations,inventories,status} --ignore-not-found -o yaml
   check "Helm rolls back to the released chart" in_node helm rollback demo 1 --wait
@@ -95,7 +95,7 @@ take_over() {
   start_clients
   processes=$(jvms)
   password=$(password_of billing)
-  check "the chart is upgraded" helm_waits upgrade
+  check "the chart is upgraded" helm_waits upgrade "${closed_window[@]}"
   kube delete pod --selector "$cluster,app.kubernetes.io/component=coordinator" >/dev/null
   ready >/dev/null
   check "the next coordinator has the same password" test "$password" = "$(password_of billing)"
@@ -104,8 +104,35 @@ take_over() {
   check "no JVM has restarted" test "$(wc -l <<<"$processes") $processes" = "$((pods - 1)) $(jvms)"
   check "a rollback to the released chart succeeds" in_node helm rollback demo 1 --wait
   check "and its coordinator finds the cluster healthy" settled
+  check "clients notice nothing" clients_noticed_nothing
+}
+
+broker_images() {
+  kube get pods --selector "$cluster,app.kubernetes.io/component=kafka" \
+    -o 'jsonpath={range .items[*]}{.spec.containers[0].image} {.status.phase}{"\n"}{end}'
+}
+
+# This is what --atomic does, but the rollback begins only once a new pod runs.
+interrupted_roll() {
+  start_clients
+  check "Helm times out during the roll" fails_with 'deadline exceeded|timed out' \
+    in_node helm3 upgrade demo "$chart" "${values[@]}" --wait --timeout 30s
+  check "which has replaced a pod" says '^ballast/node.* Running$' broker_images
+  check "but not all" prints '^released/node' broker_images
+  check "Helm rolls back to the released chart" in_node helm3 rollback demo 1 --wait --timeout 600s
+  check "whose coordinator finds the cluster healthy" settled
+  check "and has ended the roll" lacks RUNNING ballast operations list
+  check "it names the pods with the newer image" prints 'PODS_OUTDATED|earlier pod template' ballast health
+  check "clients notice nothing" clients_noticed_nothing
+}
+
+rolls_the_rest() {
+  start_clients
   check "the next upgrade adds a broker beside the old pods" helm_waits upgrade --set kafka.replicas=4
-  check "and removes it again" helm_waits upgrade
+  check "and has replaced them when it returns" lacks released/ broker_images
+  [ "$QUORUM" = kraft ] ||
+    check "the only ZooKeeper waits for a confirmation" says 'zookeeper-1 have an earlier template.*causes downtime' ballast health
+  check "the broker is removed again" helm_waits upgrade
   check "clients notice nothing" clients_noticed_nothing
 }
 
@@ -126,7 +153,6 @@ rollback_to_released_image() {
 
 rollback_over_new_agents() {
   start_clients
-  check "a roll gives the brokers the new agent" ballast roll --role kafka --wait
   check "Helm rolls back to the released chart" in_node helm rollback demo 1 --wait
   check "whose coordinator finds the cluster healthy" settled
   check "and manages topics through the new agents" ballast topic create last --partitions 2

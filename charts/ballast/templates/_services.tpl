@@ -30,25 +30,22 @@
 {{- end -}}
 {{- end }}
 
-{{/* A Service of an external listener, and its TLSRoute. It takes a dict with root, listener and
-id and pod. The bootstrap Service has no id. Without a pod, the coordinator sets the selector. */}}
+{{/* A Service of an external listener, and its TLSRoute. It takes a dict with root, listener,
+running, id and pod. The bootstrap Service has no id. Without a pod, the coordinator sets the selector. */}}
 {{- define "ballast.listener_service" -}}
 {{- $root := .root -}}
 {{- $listener := .listener -}}
 {{- $is_broker := hasKey . "id" -}}
-{{- $id := toString .id -}}
+{{- $id := $is_broker | ternary (toString .id) "" -}}
 {{- $suffix := printf "kafka-%s%s" $listener.name ($is_broker | ternary (print "-" $id) "") -}}
 {{- $own := $is_broker | ternary (get (include "ballast.listener_brokers" $listener | fromJson) $id) dict | default dict -}}
 {{- $values := $is_broker | ternary $own (dict "loadBalancerIP" $listener.bootstrapLoadBalancerIP "nodePort" $listener.bootstrapNodePort) -}}
-{{- $address := $is_broker | ternary ($own.advertised | default $listener.advertised) $listener.bootstrap | default "" | replace "{id}" $id | replace "{port}" (toString $listener.port) -}}
+{{- $address := include "ballast.listener_address" (list $listener $id) -}}
 {{- if and $is_broker (not $address) -}}
 {{- fail (printf "kafka.listeners: broker %s has no address on the listener %s; add {id: %s, advertised: \"HOST:PORT\"} to its `brokers`, or set `advertised` for all brokers" $id $listener.name $id) -}}
 {{- end -}}
 {{- $type := $address | empty | ternary "name" $listener.type -}}
-{{- $port := 0 -}}
-{{- range splitList ":" $address | last | splitList "+" -}}
-{{- $port = add $port (int .) -}}
-{{- end -}}
+{{- $name := printf "%s-%s" (include "ballast.name" $root) $suffix -}}
 ---
 apiVersion: v1
 kind: Service
@@ -68,10 +65,8 @@ metadata:
     {{- if eq "keep" (get $annotations "helm.sh/resource-policy") }}
     ballast.dev/outlives-release: "true"
     {{- end }}
-  {{- with $annotations }}
   annotations:
-    {{- toYaml . | replace "{id}" $id | nindent 4 }}
-  {{- end }}
+    {{- merge (dict "ballast.dev/address" $address) $annotations | toYaml | replace "{id}" $id | nindent 4 }}
 spec:
   type: {{ get (dict "nodeport" "NodePort" "loadbalancer" "LoadBalancer") $type | default "ClusterIP" }}
   {{- if eq $type "loadbalancer" }}
@@ -96,13 +91,7 @@ spec:
     {{- include "ballast.selector" (list $root "kafka") | nindent 4 }}
   {{- end }}
   ports:
-    {{- if eq $type "nodeport" }}
-    - {name: {{ $listener.name }}, port: {{ $listener.port }}, nodePort: {{ $values.nodePort | default $port | int }}}
-    {{- else if eq $type "loadbalancer" }}
-    - {name: {{ $listener.name }}, port: {{ $port }}, targetPort: {{ $listener.port }}{{ with $values.nodePort }}, nodePort: {{ int . }}{{ end }}}
-    {{- else }}
-    - {name: {{ $listener.name }}, port: {{ $listener.port }}}
-    {{- end }}
+    {{- include "ballast.listener_ports" (dict "name" $name "listener" $listener "id" $id "type" $type "address" $address "values" $values "annotations" $annotations "live" (get .running.services $name) "accepted" (get .running.listeners $listener.name) "holders" .running.holders) | nindent 4 }}
 {{- if eq $type "tlsroute" }}
 ---
 apiVersion: gateway.networking.k8s.io/{{ $root.Capabilities.APIVersions.Has "gateway.networking.k8s.io/v1/TLSRoute" | ternary "v1" "v1alpha2" }}
@@ -114,6 +103,6 @@ spec:
     {{- toYaml $listener.parentRefs | nindent 4 }}
   hostnames: [{{ splitList ":" $address | first | quote }}]
   rules:
-    - backendRefs: [{name: {{ include "ballast.name" $root }}-{{ $suffix }}, port: {{ $listener.port }}}]
+    - backendRefs: [{name: {{ $name }}, port: {{ $listener.port }}}]
 {{- end }}
 {{- end }}

@@ -6,11 +6,17 @@ The coordinator marks the Services that brokers still advertise. They stay in th
 deletes them, because Helm cannot roll back to an object that it has dropped but not deleted.
 */ -}}
 {{- $in_use := dict -}}
+{{- $running := dict "services" dict "holders" dict "listeners" (include "ballast.accepted_listeners" . | fromJson) -}}
 {{- /* Without lookups, guard.yaml lets values pass that give a running broker's ID to another pod. */ -}}
 {{- $is_guarded := include "ballast.can_look_up" . -}}
 {{- range (lookup "v1" "Service" .Release.Namespace "").items -}}
 {{- if and (dig "annotations" "ballast.dev/in-use" "" .metadata) (eq $name (dig "labels" "app.kubernetes.io/instance" "" .metadata)) (ne (toString .spec.clusterIP) "None") -}}
-{{- $_ := set $in_use .metadata.name . -}}
+{{- $service := .metadata.name -}}
+{{- $_ := set $in_use $service . -}}
+{{- $_ := set $running.services $service . -}}
+{{- range .spec.ports -}}
+{{- $_ := set $running.holders (toString (int .nodePort)) $service -}}
+{{- end -}}
 {{- end -}}
 {{- end }}
 apiVersion: v1
@@ -27,12 +33,18 @@ spec:
     - {name: {{ .name }}, port: {{ .port }}}
     {{- end }}
     {{- end }}
+    {{- range $port, $type := include "ballast.former_ports" . | fromJson }}
+    {{- if eq $type "internal" }}
+    - {name: was-{{ $port }}, port: {{ $port }}}
+    {{- end }}
+    {{- end }}
 {{- range $listener := .Values.kafka.listeners }}
 {{- include "ballast.check_listener" (list $ $listener) }}
 {{- if ne .type "internal" }}
+{{- include "ballast.check_exposure" (list $running.listeners $listener) }}
 {{- $bootstrap := printf "%s-kafka-%s" $name .name }}
 {{- if ne .name "bootstrap" }}
-{{ include "ballast.listener_service" (dict "root" $ "listener" $listener) }}
+{{ include "ballast.listener_service" (dict "root" $ "listener" $listener "running" $running) }}
 {{- $_ := unset $in_use $bootstrap }}
 {{- else if .bootstrap }}
 {{- fail "a listener named bootstrap cannot have a bootstrap address, because its Service would have the name of the internal one: rename the listener" }}
@@ -47,7 +59,7 @@ spec:
 {{- end }}
 {{- end }}
 {{- range $id, $pod := eq .type "name" | ternary dict $pods }}
-{{ include "ballast.listener_service" (dict "root" $ "listener" $listener "id" $id "pod" (and $is_guarded $pod)) }}
+{{ include "ballast.listener_service" (dict "root" $ "listener" $listener "running" $running "id" $id "pod" (and $is_guarded $pod)) }}
 {{- $_ := unset $in_use (printf "%s-%s" $bootstrap $id) }}
 {{- end }}
 {{- end }}

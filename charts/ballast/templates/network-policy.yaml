@@ -51,6 +51,9 @@ spec:
         - {port: {{ .port }}}
         {{- end }}
         {{- end }}
+        {{- range $port, $_ := include "ballast.former_ports" $ | fromJson }}
+        - {port: {{ $port }}} # The brokers listen here until they restart.
+        {{- end }}
       {{- with $.Values.networkPolicy.clients }}
       from:
         {{- toYaml . | nindent 8 }}

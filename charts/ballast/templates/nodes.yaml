@@ -62,6 +62,7 @@ metadata:
   {{- include "ballast.metadata" (append $part .suffix) | nindent 2 }}
   annotations:
     ballast.dev/replicas: {{ $values.replicas | quote }}
+    ballast.dev/values: {{ include "ballast.checksum" $ | quote }}
     ballast.dev/storage: {{ $values.storage.size | quote }}
     {{- if $.Values.pdb.create }}
     ballast.dev/budgets: "true"

@@ -51,13 +51,21 @@ rules:
   {{- range until (int (.Values.controllers).replicas) }}
   {{- $pods = append $pods (printf "%s-controller-%d" $name (add 100 .)) }}
   {{- end }}
-  - apiGroups: [""] # for a second owner, with which they outlive the cleanup of a failed upgrade
-    resources: [pods]
+  {{- if (include "ballast.roles" . | fromYaml).zookeeper }}
+  {{- range until (int .Values.zookeeper.replicas) }}
+  {{- $pods = append $pods (printf "%s-zookeeper-%d" $name (add1 .)) }}
+  {{- end }}
+  {{- end }}
+  - apiGroups: [""] # for a resize, and for a second owner, with which they outlive the cleanup of a failed upgrade
+    resources: [pods, pods/resize]
     resourceNames: {{ sortAlpha $pods | toJson }}
     verbs: [patch]
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
     verbs: [get, list, patch]
+  - apiGroups: [apps] # for the template that a pod was created from
+    resources: [controllerrevisions]
+    verbs: [get]
   - apiGroups: [apps]
     resources: [statefulsets]
     verbs: [get, list, watch, create] # It restores what that cleanup deletes.
@@ -72,6 +80,10 @@ rules:
   - apiGroups: [""] # without names, because it deletes those that the chart no longer has
     resources: [services]
     verbs: [list, patch, delete, create]
+  - apiGroups: [networking.k8s.io] # to report a closed port on which brokers still listen
+    resources: [networkpolicies]
+    resourceNames: [{{ $name }}-kafka]
+    verbs: [get]
   {{- if contains "\"type\":\"tlsroute\"" (toJson .Values.kafka.listeners) }}
   - apiGroups: [gateway.networking.k8s.io]
     resources: [tlsroutes]

@@ -156,7 +156,7 @@ class KubernetesPlatform final : public Platform {
         const auto* const node = files_.nodes.named(name);
         co_return node == nullptr
             ? Result<bool>(false)
-            : co_await pods_->replace(in_.cluster, *node, std::move(first), not_before);
+            : co_await pods_->replace(files_.nodes, *node, std::move(first), not_before);
     }
 
     Result<void> shut_down() override {
@@ -255,7 +255,7 @@ class KubernetesPlatform final : public Platform {
     // Of the chart as it was when this pod started. Other values replace the pod.
     std::vector<document::Listener> planned_listeners_;
     bool changes_quorum_ = false;  // The gate is asked about the configuration only afterward.
-    bool differs_ = false;         // from the chart, at the last look
+    bool differs_ = true;          // from the chart, at the last look
     std::vector<Notice> notices_;
     std::atomic<bool> is_replaced_ = false;  // by another coordinator
 
@@ -268,7 +268,7 @@ class KubernetesPlatform final : public Platform {
         racks_.emplace(*api_, in_.rack_label);
         chart_.emplace(*api_, in_.cluster, folder());
         declarations_.emplace(*api_, in_.cluster, folder());
-        pods_.emplace(*api_, folder());
+        pods_.emplace(*api_, folder(), PodUpdates(*api_, in_.checksum, in_.window));
         events_.emplace(*api_, in_.cluster, folder().coordinator().log());
         TRY_VOID(make_folders(folder().root, kPrivateFolder));
         release_.emplace(*api_, ReleaseIdentity{in_.cluster, in_.checksum}, folder());
@@ -357,7 +357,9 @@ class KubernetesPlatform final : public Platform {
         const auto looked = co_await pods_->look(
             {.present = files_,
              .chart_version = chart_->kafka_version(),
-             .is_chart_refused = !wanted || std::ranges::any_of(notices_, is_refusal)},
+             .is_chart_refused = !wanted || std::ranges::any_of(notices_, is_refusal),
+             .is_config_applied = !differs_,
+             .origin = chart_->origin()},
             *keeper_, coordinator);
         differs_ = true;
         if (!has_chart || keeper_->has_other_nodes(files_)) {

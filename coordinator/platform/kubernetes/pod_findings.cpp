@@ -3,8 +3,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 
 #include "common/base/text.hpp"
+#include "coordinator/plan/evidence.hpp"
 #include "coordinator/platform/kubernetes/kubernetes_api.hpp"
 #include "coordinator/platform/kubernetes/lost_machines.hpp"
 
@@ -16,12 +18,6 @@ std::optional<WallTime> time_in(const Json::Value& text) {
     return time ? std::optional<WallTime>(*time) : std::nullopt;
 }
 
-bool has_running_node(const Json::Value& pod, Role role) {
-    return std::ranges::any_of(pod["status"]["containerStatuses"], [&](const Json::Value& status) {
-        return status["name"].asString() == to_string(role) && status["state"].isMember("running");
-    });
-}
-
 // Brokers stop first, then those that are voters too, then dedicated controllers, then ZooKeeper.
 int stopping_order(const ClusterNodes& cluster, const ClusterNode& node) {
     return node.role == Role::zookeeper       ? 3
@@ -30,16 +26,17 @@ int stopping_order(const ClusterNodes& cluster, const ClusterNode& node) {
                                               : 0;
 }
 
-// Empty if the pod is only on its way.
-std::string why_pending(const Json::Value& pod, WallTime now) {
-    constexpr std::chrono::minutes kUsualStart{2};
+constexpr std::array kStatusLists{"initContainerStatuses", "containerStatuses"};
+
+// The reason that Kubernetes gives, or nothing.
+std::string why_waiting(const Json::Value& pod) {
     const auto& status = pod["status"];
     for (const auto& condition : status["conditions"]) {
         if (condition["type"] == "PodScheduled" && condition["status"] == "False") {
             return "it cannot be scheduled: " + condition["message"].asString();
         }
     }
-    for (const auto* const kind : {"initContainerStatuses", "containerStatuses"}) {
+    for (const auto* const kind : kStatusLists) {
         for (const auto& container : status[kind]) {
             const auto reason = container["state"]["waiting"]["reason"].asString();
             const auto output = container["lastState"]["terminated"]["message"].asString();
@@ -51,9 +48,7 @@ std::string why_pending(const Json::Value& pod, WallTime now) {
             }
         }
     }
-    return now - time_in(pod["metadata"]["creationTimestamp"]).value_or(now) > kUsualStart
-               ? "its containers have not started; a volume may not be attached or mounted"
-               : "";
+    return {};
 }
 
 // Empty if nothing is wrong with it.
@@ -78,6 +73,60 @@ std::string why_stuck(const Json::Value& claim, WallTime now) {
 }
 
 }  // namespace
+
+bool is_pod_ready(const Json::Value& pod) {
+    return std::ranges::any_of(pod["status"]["conditions"], [](const Json::Value& condition) {
+        return condition["type"] == "Ready" && condition["status"] == "True";
+    });
+}
+
+bool has_running_node(const Json::Value& pod, Role role) {
+    return std::ranges::any_of(pod["status"]["containerStatuses"], [&](const Json::Value& status) {
+        return status["name"].asString() == to_string(role) && status["state"].isMember("running");
+    });
+}
+
+bool is_crash_looping(const Json::Value& pod, Role role) {
+    return std::ranges::any_of(pod["status"]["containerStatuses"], [&](const Json::Value& status) {
+        return status["name"].asString() == to_string(role) &&
+               status["state"]["waiting"]["reason"] == "CrashLoopBackOff";
+    });
+}
+
+std::string unready_sidecar(const Json::Value& pod, Role role) {
+    if (!has_running_node(pod, role)) {
+        return {};
+    }
+    // An init container that has succeeded counts as ready.
+    for (const auto* const kind : kStatusLists) {
+        for (const auto& container : pod["status"][kind]) {
+            if (container["name"].asString() != to_string(role) && !container["ready"].asBool()) {
+                return container["name"].asString();
+            }
+        }
+    }
+    return {};
+}
+
+std::string why_not_running(const Json::Value& pod, Role role, WallTime now) {
+    constexpr std::chrono::minutes kUsualStart{2};
+    if (auto why = why_waiting(pod);
+        !why.empty() ||
+        now - time_in(pod["metadata"]["creationTimestamp"]).value_or(now) <= kUsualStart) {
+        return why;
+    }
+    if (const auto name = unready_sidecar(pod, role); !name.empty()) {
+        return fmt::format("its container {} is not ready", name);
+    }
+    return pod["status"]["phase"] == "Pending"
+               ? "its containers have not started; a volume may not be attached or mounted"
+               : "";
+}
+
+bool is_left_alone(const ClusterView& view, const std::string& node) {
+    const auto* const seen = find_node(view, node);
+    return seen != nullptr && (seen->on_hold || seen->intent == "stopped");
+}
 
 bool is_abandoned(const PodObjects& objects, const ClusterNode& node) {
     const auto pod = objects.pods.find(node.name);
@@ -122,7 +171,10 @@ std::set<std::string> released_nodes(const PodObjects& objects, const ClusterNod
 std::vector<Notice> pending_pod_notices(const PodObjects& objects, WallTime now) {
     std::vector<Notice> notices;
     for (const auto& [node, pod] : objects.pods) {
-        if (const auto why = pod["status"]["phase"] == "Pending" ? why_pending(pod, now) : "";
+        const auto role =
+            parse_role(pod["metadata"]["labels"][kComponentLabel].asString()).value_or(Role::kafka);
+        if (const auto why =
+                pod["status"]["phase"] == "Pending" ? why_not_running(pod, role, now) : "";
             !why.empty()) {
             notices.push_back(
                 {.code = "POD_PENDING",

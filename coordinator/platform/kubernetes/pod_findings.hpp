@@ -20,6 +20,18 @@ struct PodObjects {
     std::map<SetId, Json::Value> sets;
 };
 
+bool is_pod_ready(const Json::Value& pod);
+// Whether the container with the agent and the JVM runs.
+bool has_running_node(const Json::Value& pod, Role role);
+// Whether that container has failed, and waits for its next start.
+bool is_crash_looping(const Json::Value& pod, Role role);
+// The name of a container that is not ready although that one runs, or nothing.
+std::string unready_sidecar(const Json::Value& pod, Role role);
+// Why the pod cannot run all of its containers. Empty if it does, or is only on its way.
+std::string why_not_running(const Json::Value& pod, Role role, WallTime now);
+// Whether an operator has stopped the node, or has put it on hold.
+bool is_left_alone(const ClusterView& view, const std::string& node);
+
 // It is terminating, and the StatefulSet that it belonged to has been deleted.
 bool is_abandoned(const PodObjects& objects, const ClusterNode& node);
 

@@ -35,13 +35,6 @@ bool has_same_nodes(const ClusterNodes& one, const ClusterNodes& other) {
            std::ranges::equal(one.nodes, other.nodes, {}, &ClusterNode::name, &ClusterNode::name);
 }
 
-bool is_ready(const Json::Value& pod) {
-    const auto& conditions = pod["status"]["conditions"];
-    return std::ranges::any_of(conditions, [](const Json::Value& condition) {
-        return condition["type"] == "Ready" && condition["status"] == "True";
-    });
-}
-
 }  // namespace
 
 net::awaitable<Result<std::optional<BirthMark>>> fetch_mark(KubernetesApi api,
@@ -325,7 +318,7 @@ net::awaitable<Result<void>> PodKeeper::take_mark_back(VolumeClaims own, Cluster
     std::ranges::copy_if(all, std::back_inserter(pods), [](const Json::Value& pod) {
         return parse_role(pod["metadata"]["labels"][kComponentLabel].asString()).has_value();
     });
-    if (std::ranges::any_of(pods, is_ready)) {
+    if (std::ranges::any_of(pods, is_pod_ready)) {
         co_return co_await keep_mark(std::move(own), std::move(files));
     }
     Json::Value nothing;

@@ -8,13 +8,18 @@ namespace ballast::coordinator {
 
 namespace net = boost::asio;
 
+std::string revision_of(const Json::Value& pod) {
+    return pod["metadata"]["labels"][kRevisionLabel].asString();
+}
+
+bool is_observed(const Json::Value& stateful_set) {
+    return stateful_set["status"]["observedGeneration"].asInt64() >=
+           stateful_set["metadata"]["generation"].asInt64();
+}
+
 bool is_outdated(const Json::Value& stateful_set, const Json::Value& pod) {
-    const auto& status = stateful_set["status"];
-    const auto revision = status["updateRevision"].asString();
-    const bool is_looked_at =
-        status["observedGeneration"].asInt64() >= stateful_set["metadata"]["generation"].asInt64();
-    return is_looked_at && !revision.empty() &&
-           pod["metadata"]["labels"]["controller-revision-hash"].asString() != revision;
+    const auto revision = stateful_set["status"]["updateRevision"].asString();
+    return is_observed(stateful_set) && !revision.empty() && revision_of(pod) != revision;
 }
 
 bool joined_before(const Json::Value& pod, WallTime time) {

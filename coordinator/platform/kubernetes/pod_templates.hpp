@@ -16,6 +16,14 @@
 
 namespace ballast::coordinator {
 
+inline constexpr const char* kRevisionLabel = "controller-revision-hash";
+
+// The name of the ControllerRevision that has the pod's template. Pure.
+std::string revision_of(const Json::Value& pod);
+
+// Whether the status of the StatefulSet describes its last change. Pure.
+bool is_observed(const Json::Value& stateful_set);
+
 // False, too, while the StatefulSet's controller has not looked at its last change. Pure.
 bool is_outdated(const Json::Value& stateful_set, const Json::Value& pod);
 

@@ -18,6 +18,7 @@
 #include "coordinator/platform/kubernetes/field_owners.hpp"
 #include "coordinator/platform/kubernetes/image_guard.hpp"
 #include "coordinator/platform/kubernetes/lost_machines.hpp"
+#include "coordinator/platform/kubernetes/pod_roll.hpp"
 #include "coordinator/platform/kubernetes/pod_templates.hpp"
 
 namespace ballast::coordinator {
@@ -50,7 +51,9 @@ net::awaitable<Result<void>> PodWatch::look(Inputs inputs, PodKeeper& keeper,
     const SystemClock clock;
     const auto budgets = co_await set_budgets(cluster, coordinator);
     objects_.sets = keeper.sets();
-    if (cluster.nodes.size() <= kFewPods || clock.steady() - pods_seen_ >= kSlowPeriod) {
+    const bool lists_pods =
+        cluster.nodes.size() <= kFewPods || clock.steady() - pods_seen_ >= kSlowPeriod;
+    if (lists_pods) {
         CO_TRY_VOID(co_await read_pods(cluster, coordinator));
     }
     coordinator.release(released_nodes(objects_, cluster, clock.wall()));
@@ -67,13 +70,22 @@ net::awaitable<Result<void>> PodWatch::look(Inputs inputs, PodKeeper& keeper,
     if (cannot_run_) {
         notices.push_back(co_await refuse_image(inputs, oldest, coordinator));
     }
-    if (const auto outdated = co_await find_outdated(cluster, coordinator); !outdated.empty()) {
-        notices.push_back(
-            {.code = "PODS_OUTDATED",
-             .message = "these pods still use an earlier pod template or certificate: " +
-                        join(outdated, ", "),
+    auto outdated = co_await updates_.look({.present = inputs.present,
+                                            .objects = objects_,
+                                            .origin = inputs.origin,
+                                            .is_born = keeper.born() != nullptr,
+                                            .is_config_applied = inputs.is_config_applied,
+                                            .is_image_refused = holds_pods(),
+                                            .are_pods_fresh = lists_pods},
+                                           coordinator);
+    if (const auto nodes = with_old_certificates(cluster, coordinator.view());
+        outdated.empty() && !nodes.empty() && !holds_pods()) {
+        outdated.push_back(
+            {.code = kPodsOutdated,
+             .message = "these pods still use an earlier certificate: " + join(nodes, ", "),
              .next_step = "run `ballast roll` to replace them"});
     }
+    std::ranges::move(outdated, std::back_inserter(notices));
     if (const auto brokers = objects_.sets.find(Role::kafka);
         brokers != objects_.sets.end() && !missing_budgets_.empty() &&
         std::as_const(brokers->second)["metadata"]["annotations"].isMember("ballast.dev/budgets")) {
@@ -108,7 +120,7 @@ bool PodWatch::holds_pods() const {
            (is_unapplied_ && (worker == nullptr || worker->work.kind != OperationKind::apply));
 }
 
-net::awaitable<Result<bool>> PodWatch::replace(std::string cluster, ClusterNode node,
+net::awaitable<Result<bool>> PodWatch::replace(ClusterNodes cluster, ClusterNode node,
                                                Platform::Preparing first, WallTime not_before) {
     if (!book_) {
         co_return fail(ErrorKind::unreachable, "the coordinator has not read the chart yet");
@@ -119,8 +131,11 @@ net::awaitable<Result<bool>> PodWatch::replace(std::string cluster, ClusterNode 
             : fail(ErrorKind::refused,
                    "its pod is not replaced while the chart has a refused version of Kafka");
     }
+    if (const auto* const worker = book_().worker(); worker != nullptr && worker->by == kByChart) {
+        CO_TRY_VOID(check_new_pods(objects_, cluster, node));
+    }
     not_before = std::max(not_before, certificates_[node.name].from);
-    co_return co_await replace_outdated(api_, cluster, node, std::move(first), not_before);
+    co_return co_await replace_outdated(api_, cluster.cluster, node, std::move(first), not_before);
 }
 
 net::awaitable<Result<void>> PodWatch::read_pods(const ClusterNodes& cluster,
@@ -261,38 +276,21 @@ net::awaitable<Notice> PodWatch::refuse_image(const Inputs& inputs, const std::s
         .outlook = Notice::Outlook::refused};
 }
 
-// A pod without a JVM has nothing to lose, and its StatefulSet would wait for it for ever.
-net::awaitable<std::vector<std::string>> PodWatch::find_outdated(
-    const ClusterNodes& cluster, const Platform::Coordinator& coordinator) {
-    std::vector<std::string> outdated;
+// An agent fetches a renewed certificate, but not one for a new key.
+std::vector<std::string> PodWatch::with_old_certificates(const ClusterNodes& cluster,
+                                                         const ClusterView& view) {
+    std::vector<std::string> names;
     for (const auto& node : cluster.nodes) {
         const auto pod = objects_.pods.find(node.name);
-        const auto set = objects_.sets.find(set_of(node));
-        if (pod == objects_.pods.end() || set == objects_.sets.end() ||
-            pod->second["metadata"].isMember("deletionTimestamp")) {
-            continue;
-        }
-        const auto* const seen = find_node(coordinator.view(), node.name);
-        const bool is_held = seen != nullptr && is_fresh(coordinator.view(), seen->heard) &&
-                             seen->state == node_state::kHeld && !seen->on_hold;
-        const bool is_pending = pod->second["status"]["phase"] == "Pending";
-        // Its agent fetches a renewed certificate, but not one for a new key.
+        const auto* const seen = find_node(view, node.name);
         const auto& certificate = certificates_[node.name];
-        const bool has_old_certificate =
+        if (pod != objects_.pods.end() && !pod->second["metadata"].isMember("deletionTimestamp") &&
             joined_before(pod->second, certificate.from) &&
-            (seen == nullptr || seen->certificate_expires < certificate.until);
-        const bool has_old_template = is_outdated(set->second, pod->second);
-        if (has_old_template && (is_pending || (is_held && !holds_pods()))) {
-            if ((co_await replace_outdated(api_, cluster.cluster, node)).value_or(false)) {
-                coordinator.tell(
-                    fmt::format("{}: its pod {} and is being recreated from the current chart",
-                                node.name, is_pending ? "never started" : "cannot start its JVM"));
-            }
-        } else if (!holds_pods() && (has_old_template || has_old_certificate)) {
-            outdated.push_back(node.name);
+            (seen == nullptr || seen->certificate_expires < certificate.until)) {
+            names.push_back(node.name);
         }
     }
-    co_return outdated;
+    return names;
 }
 
 // Once for each JVM, so that an operator who cancels the operation has the last word.

@@ -12,6 +12,7 @@
 #include "coordinator/platform/kubernetes/chart_wish.hpp"
 #include "coordinator/platform/kubernetes/pod_findings.hpp"
 #include "coordinator/platform/kubernetes/pod_keeper.hpp"
+#include "coordinator/platform/kubernetes/pod_updates.hpp"
 #include "coordinator/platform/kubernetes/shared_machines.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 
@@ -19,13 +20,15 @@ namespace ballast::coordinator {
 
 class PodWatch {
   public:
-    PodWatch(KubernetesApi api, ClusterFolder folder)
-        : api_(std::move(api)), folder_(std::move(folder)) {}
+    PodWatch(KubernetesApi api, ClusterFolder folder, PodUpdates updates)
+        : api_(std::move(api)), folder_(std::move(folder)), updates_(std::move(updates)) {}
 
     struct Inputs {
         ClusterFiles present;
         std::string chart_version;  // of Kafka; empty: it is not known
         bool is_chart_refused = false;
+        bool is_config_applied = false;  // as in PodRollFacts
+        ChartOrigin origin = {};
     };
     // Each call is awaited before the next. Errors: as KubernetesApi::ask().
     boost::asio::awaitable<Result<void>> look(Inputs inputs, PodKeeper& keeper,
@@ -41,12 +44,13 @@ class PodWatch {
     bool has_terminating_pods() const;
 
     // As Platform::replace(). No pod is replaced while the template has a refused version of Kafka.
-    boost::asio::awaitable<Result<bool>> replace(std::string cluster, ClusterNode node,
+    boost::asio::awaitable<Result<bool>> replace(ClusterNodes cluster, ClusterNode node,
                                                  Platform::Preparing first, WallTime not_before);
 
   private:
     KubernetesApi api_;
     ClusterFolder folder_;
+    PodUpdates updates_;
     PodObjects objects_;
     SharedMachines machines_{api_};
     std::set<std::string> budgets_;  // the names of those that this coordinator manages
@@ -73,8 +77,8 @@ class PodWatch {
         const Platform::Coordinator& coordinator);
     boost::asio::awaitable<Notice> refuse_image(const Inputs& inputs, const std::string& oldest,
                                                 const Platform::Coordinator& coordinator);
-    boost::asio::awaitable<std::vector<std::string>> find_outdated(
-        const ClusterNodes& cluster, const Platform::Coordinator& coordinator);
+    std::vector<std::string> with_old_certificates(const ClusterNodes& cluster,
+                                                   const ClusterView& view);
     boost::asio::awaitable<void> restore_vote(const Platform::Coordinator& coordinator);
 };
 

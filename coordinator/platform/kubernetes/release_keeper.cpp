@@ -9,6 +9,7 @@
 
 #include "common/net/blocking.hpp"
 #include "common/net/run_here.hpp"
+#include "coordinator/platform/kubernetes/advertised_addresses.hpp"
 #include "coordinator/platform/kubernetes/broker_services.hpp"
 #include "coordinator/platform/kubernetes/kept_objects.hpp"
 #include "coordinator/platform/kubernetes/new_objects.hpp"
@@ -93,6 +94,11 @@ net::awaitable<Result<void>> ReleaseKeeper::keep_objects(
     CO_TRY(auto broken, co_await select_brokers(api_, present));
     if (broken) {
         notices_.push_back(*std::move(broken));
+    }
+    const AddressFacts addresses{present, coordinator.view(), coordinator.book()};
+    CO_TRY(auto unserved, co_await serve_advertised_addresses(api_, addresses));
+    if (unserved) {
+        notices_.push_back(*std::move(unserved));
     }
     CO_TRY(const auto deleted,
            co_await keep_needed_objects(api_, present, may_delete ? &*wanted : nullptr));

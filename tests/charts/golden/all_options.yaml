@@ -902,8 +902,14 @@ rules:
   - orders-kafka-0
   - orders-kafka-1
   - orders-kafka-large-20
+  - orders-zookeeper-1
+  - orders-zookeeper-2
+  - orders-zookeeper-3
+  - orders-zookeeper-4
+  - orders-zookeeper-5
   resources:
   - pods
+  - pods/resize
   verbs:
   - patch
 - apiGroups:
@@ -914,6 +920,12 @@ rules:
   - get
   - list
   - patch
+- apiGroups:
+  - apps
+  resources:
+  - controllerrevisions
+  verbs:
+  - get
 - apiGroups:
   - apps
   resources:
@@ -955,6 +967,14 @@ rules:
   - patch
   - delete
   - create
+- apiGroups:
+  - networking.k8s.io
+  resourceNames:
+  - orders-kafka
+  resources:
+  - networkpolicies
+  verbs:
+  - get
 - apiGroups:
   - gateway.networking.k8s.io
   resources:
@@ -1086,6 +1106,8 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
+  annotations:
+    ballast.dev/address: ''
   labels:
     app.kubernetes.io/component: kafka
     app.kubernetes.io/instance: orders
@@ -1101,6 +1123,7 @@ spec:
   ports:
   - name: external
     port: 9094
+    targetPort: 9094
   selector:
     app.kubernetes.io/component: kafka
     app.kubernetes.io/instance: orders
@@ -1110,6 +1133,8 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
+  annotations:
+    ballast.dev/address: node.example.com:32090
   labels:
     app.kubernetes.io/component: kafka
     app.kubernetes.io/instance: orders
@@ -1125,13 +1150,16 @@ spec:
   ports:
   - name: external
     nodePort: 32090
-    port: 9094
+    port: 32090
+    targetPort: 9094
   publishNotReadyAddresses: true
   type: NodePort
 ---
 apiVersion: v1
 kind: Service
 metadata:
+  annotations:
+    ballast.dev/address: node.example.com:32091
   labels:
     app.kubernetes.io/component: kafka
     app.kubernetes.io/instance: orders
@@ -1147,13 +1175,16 @@ spec:
   ports:
   - name: external
     nodePort: 32091
-    port: 9094
+    port: 32091
+    targetPort: 9094
   publishNotReadyAddresses: true
   type: NodePort
 ---
 apiVersion: v1
 kind: Service
 metadata:
+  annotations:
+    ballast.dev/address: node.example.com:32110
   labels:
     app.kubernetes.io/component: kafka
     app.kubernetes.io/instance: orders
@@ -1169,13 +1200,16 @@ spec:
   ports:
   - name: external
     nodePort: 32110
-    port: 9094
+    port: 32110
+    targetPort: 9094
   publishNotReadyAddresses: true
   type: NodePort
 ---
 apiVersion: v1
 kind: Service
 metadata:
+  annotations:
+    ballast.dev/address: ''
   labels:
     app.kubernetes.io/component: kafka
     app.kubernetes.io/instance: orders
@@ -1191,6 +1225,7 @@ spec:
   ports:
   - name: proxied
     port: 9096
+    targetPort: 9096
   selector:
     app.kubernetes.io/component: kafka
     app.kubernetes.io/instance: orders
@@ -1201,6 +1236,7 @@ apiVersion: v1
 kind: Service
 metadata:
   annotations:
+    ballast.dev/address: kafka.example.com:9095
     external-dns.alpha.kubernetes.io/hostname: kafka.example.com
   labels:
     app.kubernetes.io/component: kafka
@@ -1232,6 +1268,7 @@ apiVersion: v1
 kind: Service
 metadata:
   annotations:
+    ballast.dev/address: broker-0.example.com:9095
     external-dns.alpha.kubernetes.io/hostname: broker-0.example.com
   labels:
     app.kubernetes.io/component: kafka
@@ -1260,6 +1297,7 @@ apiVersion: v1
 kind: Service
 metadata:
   annotations:
+    ballast.dev/address: broker-1.example.com:9095
     external-dns.alpha.kubernetes.io/hostname: broker-1.example.com
   labels:
     app.kubernetes.io/component: kafka
@@ -1288,6 +1326,7 @@ apiVersion: v1
 kind: Service
 metadata:
   annotations:
+    ballast.dev/address: broker-20.example.com:9095
     external-dns.alpha.kubernetes.io/hostname: broker-20.example.com
   labels:
     app.kubernetes.io/component: kafka
@@ -1315,6 +1354,8 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
+  annotations:
+    ballast.dev/address: routed.example.com:443
   labels:
     app.kubernetes.io/component: kafka
     app.kubernetes.io/instance: orders
@@ -1330,6 +1371,7 @@ spec:
   ports:
   - name: routed
     port: 9097
+    targetPort: 9097
   selector:
     app.kubernetes.io/component: kafka
     app.kubernetes.io/instance: orders
@@ -1339,6 +1381,8 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
+  annotations:
+    ballast.dev/address: routed-0.example.com:443
   labels:
     app.kubernetes.io/component: kafka
     app.kubernetes.io/instance: orders
@@ -1354,12 +1398,15 @@ spec:
   ports:
   - name: routed
     port: 9097
+    targetPort: 9097
   publishNotReadyAddresses: true
   type: ClusterIP
 ---
 apiVersion: v1
 kind: Service
 metadata:
+  annotations:
+    ballast.dev/address: routed-1.example.com:443
   labels:
     app.kubernetes.io/component: kafka
     app.kubernetes.io/instance: orders
@@ -1375,12 +1422,15 @@ spec:
   ports:
   - name: routed
     port: 9097
+    targetPort: 9097
   publishNotReadyAddresses: true
   type: ClusterIP
 ---
 apiVersion: v1
 kind: Service
 metadata:
+  annotations:
+    ballast.dev/address: routed-20.example.com:443
   labels:
     app.kubernetes.io/component: kafka
     app.kubernetes.io/instance: orders
@@ -1396,6 +1446,7 @@ spec:
   ports:
   - name: routed
     port: 9097
+    targetPort: 9097
   publishNotReadyAddresses: true
   type: ClusterIP
 ---
@@ -1487,6 +1538,7 @@ metadata:
     ballast.dev/replicas: '2'
     ballast.dev/storage: 1Ti
     ballast.dev/storage-disk-2: 2Ti
+    ballast.dev/values: 93c58011b89739b15a5809b36e13e11ce0b86039b03f141bcfb98c53969580b3
   labels:
     app.kubernetes.io/component: kafka
     app.kubernetes.io/instance: orders
@@ -1801,6 +1853,7 @@ metadata:
     ballast.dev/replicas: '1'
     ballast.dev/storage: 4Ti
     ballast.dev/storage-disk-3: 4Ti
+    ballast.dev/values: 93c58011b89739b15a5809b36e13e11ce0b86039b03f141bcfb98c53969580b3
   labels:
     app.kubernetes.io/component: kafka
     app.kubernetes.io/instance: orders
@@ -2115,6 +2168,7 @@ metadata:
     ballast.dev/budgets: 'true'
     ballast.dev/replicas: '5'
     ballast.dev/storage: 20Gi
+    ballast.dev/values: 93c58011b89739b15a5809b36e13e11ce0b86039b03f141bcfb98c53969580b3
   labels:
     app.kubernetes.io/component: zookeeper
     app.kubernetes.io/instance: orders

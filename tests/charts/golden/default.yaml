@@ -501,6 +501,7 @@ rules:
   - demo-kafka-2
   resources:
   - pods
+  - pods/resize
   verbs:
   - patch
 - apiGroups:
@@ -511,6 +512,12 @@ rules:
   - get
   - list
   - patch
+- apiGroups:
+  - apps
+  resources:
+  - controllerrevisions
+  verbs:
+  - get
 - apiGroups:
   - apps
   resources:
@@ -551,6 +558,14 @@ rules:
   - patch
   - delete
   - create
+- apiGroups:
+  - networking.k8s.io
+  resourceNames:
+  - demo-kafka
+  resources:
+  - networkpolicies
+  verbs:
+  - get
 - apiGroups:
   - apps
   resourceNames:
@@ -687,6 +702,7 @@ metadata:
     ballast.dev/budgets: 'true'
     ballast.dev/replicas: '3'
     ballast.dev/storage: 10Gi
+    ballast.dev/values: 061edd516762529223be8c8906789f9e137218717e7c02465d5de0588d8b70e7
   labels:
     app.kubernetes.io/component: kafka
     app.kubernetes.io/instance: demo

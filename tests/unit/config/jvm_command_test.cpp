@@ -8,6 +8,7 @@
 
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
+#include "common/cluster/heap_for_memory.hpp"
 #include "tests/unit/config/golden.hpp"
 #include "tests/unit/config/support.hpp"
 

@@ -87,7 +87,8 @@ FakeKubernetes::FakeKubernetes() {
         co_return answer(request);
     };
     for (const std::string group :
-         {"/api/v1", "/apis/apps/v1", "/apis/policy/v1", "/apis/gateway.networking.k8s.io/v1"}) {
+         {"/api/v1", "/apis/apps/v1", "/apis/policy/v1", "/apis/networking.k8s.io/v1",
+          "/apis/gateway.networking.k8s.io/v1"}) {
         for (const std::string end :
              {"{resource}", "{resource}/{name}", "{resource}/{name}/{part}"}) {
             for (const auto* method : {"GET", "POST", "PUT", "PATCH", "DELETE"}) {
@@ -209,7 +210,7 @@ Response FakeKubernetes::answer(const Request& request) {
     if (present == objects_.end()) {
         return status(404, "NotFound", shown + " not found");
     }
-    if (part != request.parameters.end()) {
+    if (part != request.parameters.end() && part->second == "scale") {
         return scale(id, request);
     }
     if (request.method == "GET") {

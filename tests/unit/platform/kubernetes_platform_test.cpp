@@ -267,8 +267,24 @@ TEST_F(KubernetesPlatformTest, MakesAPodAnewThatNeverRan) {
     pod["status"]["phase"] = "Pending";
     server_.put("pods/demo-zookeeper-1", pod);
     EXPECT_THAT(first_words(),
-                ElementsAre(AllOf(HasSubstr("PODS_OUTDATED"), EndsWith(": kafka-0"))));
+                ElementsAre(AllOf(HasSubstr("zookeeper-1"), EndsWith("are being updated")),
+                            AllOf(HasSubstr("kafka-0"), HasSubstr("not part of the current"))));
     EXPECT_THAT(server_.ids("pods"), ElementsAre("pods/demo-coordinator", "pods/demo-kafka-0"));
+
+    // Kubernetes calls a pod Pending as long as one of its containers has not started.
+    auto& container = pod["status"]["containerStatuses"][0];
+    container["name"] = "kafka";
+    container["state"]["running"] = Json::objectValue;
+    server_.put("pods/demo-kafka-0", pod);
+    (void)first_words();
+    EXPECT_THAT(server_.ids("pods"), Contains("pods/demo-kafka-0"));
+
+    pod["status"]["phase"] = "Running";
+    container["state"] = Json::Value();
+    container["state"]["waiting"]["reason"] = "CrashLoopBackOff";
+    server_.put("pods/demo-kafka-0", pod);
+    (void)first_words();
+    EXPECT_THAT(server_.ids("pods"), ElementsAre("pods/demo-coordinator"));
 }
 
 TEST_F(KubernetesPlatformTest, ClosesTheBudgetOfARoleThatItKnowsNothingOf) {
