@@ -12,6 +12,7 @@
 #include "agent/recovery/all_conditions.hpp"
 #include "agent/recovery/broker_end.hpp"
 #include "agent/recovery/log_text.hpp"
+#include "common/base/first_few.hpp"
 
 namespace ballast::agent {
 namespace foreign_folder {
@@ -24,16 +25,6 @@ constexpr std::size_t kMostNames = 3;
 // Kafka leaves out a dir where it cannot write or whose meta.properties it cannot read.
 bool is_in_the_way(const DirFacts& dir) {
     return !dir.foreign_folders.empty() && dir.write_error.empty() && dir.meta_error.empty();
-}
-
-std::string names_of(const std::vector<std::string>& folders) {
-    std::string names;
-    for (std::size_t i = 0; i < std::min(folders.size(), kMostNames); ++i) {
-        names += (i == 0 ? "" : ", ") + folders[i];
-    }
-    return folders.size() <= kMostNames
-               ? names
-               : fmt::format("{} and {} more", names, folders.size() - kMostNames);
 }
 
 std::string remedy(std::string_view dir) {
@@ -55,7 +46,7 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
         .finding = {.code = std::string(kCode),
                     .reason = fmt::format("the log directory {} contains {}; Kafka does not start "
                                           "while it contains a directory that is not a partition",
-                                          path, names_of(dir->foreign_folders)),
+                                          path, first_few(dir->foreign_folders, kMostNames)),
                     .next_step = remedy(path) + "; the node then starts automatically"},
         .look_again = kLookAgain,
         .action = {}};

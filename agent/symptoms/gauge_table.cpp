@@ -9,7 +9,7 @@
 
 #include "agent/symptoms/gauge_history.hpp"
 #include "agent/symptoms/remote_gauges.hpp"
-#include "common/base/text.hpp"
+#include "common/base/first_few.hpp"
 #include "common/base/units.hpp"
 
 namespace ballast::agent {
@@ -27,13 +27,6 @@ constexpr std::size_t kMostObjectsNamed = 3;
 constexpr std::string_view kProduceTime =
     "kafka.network:type=RequestMetrics,name=LocalTimeMs,request=Produce";
 
-std::string first_few(std::vector<std::string> names) {
-    const auto all = names.size();
-    names.resize(std::min(all, kMostObjectsNamed));
-    return join(names, ", ") +
-           (all > names.size() ? fmt::format(" and {} more", all - names.size()) : "");
-}
-
 template <int Seconds>
 Alarm above_zero_for(const GaugeHistory& history, const SymptomSubject& /*node*/) {
     return holds_over(history, seconds{Seconds}, [](double value) { return value > 0; })
@@ -48,7 +41,8 @@ Alarm set_for_a_directory(const GaugeHistory& history, const SymptomSubject& /*n
             directories.push_back(directory);
         }
     }
-    return directories.empty() ? std::nullopt : Alarm({.measured = first_few(directories)});
+    return directories.empty() ? std::nullopt
+                               : Alarm({.measured = first_few(directories, kMostObjectsNamed)});
 }
 
 // The lag is 0 for a moment between two partitions.

@@ -2,13 +2,12 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <cstddef>
 #include <cstring>
 
 #include "agent/upgrade/staged_binary.hpp"
 #include "common/base/files.hpp"
-#include "common/base/text.hpp"
+#include "common/base/first_few.hpp"
 #include "common/cluster/revocations.hpp"
 
 namespace ballast::agent {
@@ -19,7 +18,7 @@ Result<void> check_downgrade(const std::filesystem::path& program,
     constexpr std::string_view kEnforcingAgent = "This Ballast agent enforces revocations.";
     constexpr std::string_view kConsent = "end-revocations";
     constexpr std::size_t kMostNames = 5;
-    auto names = revoked_certificate_names(
+    const auto names = revoked_certificate_names(
         parse_revocations(read_file(list).value_or("")).value_or(Revocations()));
     if (names.empty() || reason.contains(kConsent)) {
         return {};
@@ -29,16 +28,11 @@ Result<void> check_downgrade(const std::filesystem::path& program,
         nullptr) {
         return {};
     }
-    const auto count = names.size();
-    names.resize(std::min(count, kMostNames));
-    return fail(
-        ErrorKind::refused,
-        fmt::format("with the older agent, the revoked certificates of {}{} would work "
-                    "again unless the CA was rotated since; to accept that, run `ballast "
-                    "agent upgrade --binary PATH --reason {}`",
-                    join(names, ", "),
-                    count > kMostNames ? fmt::format(" and {} more", count - kMostNames) : "",
-                    kConsent));
+    return fail(ErrorKind::refused,
+                fmt::format("with the older agent, the revoked certificates of {} would work "
+                            "again unless the CA was rotated since; to accept that, run `ballast "
+                            "agent upgrade --binary PATH --reason {}`",
+                            first_few(names, kMostNames), kConsent));
 }
 
 }  // namespace ballast::agent

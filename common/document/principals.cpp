@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "common/base/text.hpp"
+#include "common/document/listeners.hpp"
 
 namespace ballast::document {
 namespace {
@@ -82,6 +83,23 @@ Document with_principal_mapping(Document wanted, const Document* accepted) {
         config[kPrincipalMappingKey] = "strict";
     }
     return wanted;
+}
+
+std::set<std::string> principals_of_user(const Document& document, const std::string& user) {
+    std::set<std::string> principals{"User:" + user};
+    if (any_listener_accepts(document.kafka, "mtls")) {
+        principals.insert({"User:CN=" + user, "User:OU=none,CN=" + user});
+    }
+    return principals;
+}
+
+bool accepts_foreign_certificates(const Document& document) {
+    return !document.security.certificates.empty() && any_listener_accepts(document.kafka, "mtls");
+}
+
+bool accepts_tickets_or_tokens(const Document& document) {
+    return any_listener_accepts(document.kafka, "kerberos") ||
+           any_listener_accepts(document.kafka, "oauthbearer");
 }
 
 bool has_authorizer(const Document& document) {

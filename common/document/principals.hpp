@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -41,6 +42,14 @@ std::string mapping_rules(const Document& document, std::string_view listener);
 // `wanted` with kPrincipalMappingKey written down where it matters and is not given. The cluster
 // keeps the mapping of `accepted` (null: it is new) unless `wanted` has new rules of the user.
 Document with_principal_mapping(Document wanted, const Document* accepted);
+
+// The principals that a user's credentials from Ballast can have. Mapping rules can leave all or a
+// part of the certificate's subject, which is "OU=none,CN=NAME".
+std::set<std::string> principals_of_user(const Document& document, const std::string& user);
+// Whether another CA issues the certificates that an mTLS listener accepts.
+bool accepts_foreign_certificates(const Document& document);
+// Whether a listener takes Kerberos or OAuth. Only its issuer can end such a login.
+bool accepts_tickets_or_tokens(const Document& document);
 
 bool has_authorizer(const Document& document);
 // The user's principal.builder.class for this listener, unless it is Kafka's default.

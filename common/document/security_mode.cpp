@@ -60,10 +60,8 @@ bool is_administrator_super_user(const Document& document) {
 
 // Kafka's default rule turns even the Kerberos principal admin/HOST@REALM into `admin`.
 bool has_foreign_names(const Document& document) {
-    const auto& kafka = document.kafka;
-    return any_listener_accepts(kafka, "kerberos") || any_listener_accepts(kafka, "oauthbearer") ||
-           (any_listener_accepts(kafka, "mtls") && !document.security.certificates.empty()) ||
-           std::ranges::any_of(kafka.config, [](const auto& setting) {
+    return accepts_tickets_or_tokens(document) || accepts_foreign_certificates(document) ||
+           std::ranges::any_of(document.kafka.config, [](const auto& setting) {
                return setting.first.ends_with("sasl.server.callback.handler.class");
            });
 }

@@ -4,7 +4,7 @@
 #include <string>
 #include <utility>
 
-#include "common/document/listeners.hpp"
+#include "common/document/principals.hpp"
 #include "coordinator/guard/acl_checks.hpp"
 #include "coordinator/guard/acl_rights.hpp"
 
@@ -17,12 +17,7 @@ UserRights rights_to_remove(const std::string& user, const coordinator::Inventor
     auto& change = rights.acls;
     change.context.document = document;
     change.source = AclSource::command;
-    // Mapping rules can leave the whole subject as the principal of the user's certificate.
-    std::set<std::string> principals{"User:" + user};
-    if (any_listener_accepts(document.kafka, "mtls")) {
-        principals.insert("User:CN=" + user);
-        principals.insert("User:OU=none,CN=" + user);  // This is the subject that Ballast issues.
-    }
+    const auto principals = principals_of_user(document, user);
     AclIndex remaining;
     for (const auto& acl : present.acls.value_or(std::set<kafka::Acl>())) {
         change.present.push_back(acl);

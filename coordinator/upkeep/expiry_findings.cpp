@@ -9,6 +9,7 @@
 #include <string>
 #include <utility>
 
+#include "common/base/first_few.hpp"
 #include "coordinator/pki/certificates.hpp"
 
 namespace ballast::coordinator {
@@ -19,15 +20,9 @@ using UsersByExpiry = std::set<std::pair<WallTime, std::string>>;
 // Returns "billing at TIME, shop at TIME and 3 more".
 std::string users_with_dates(const UsersByExpiry& users) {
     constexpr std::size_t kMostNamed = 5;
-    std::string text;
-    std::size_t named = 0;
-    for (const auto& [expires, user] : users) {
-        if (named == kMostNamed) {
-            return fmt::format("{} and {} more", text, users.size() - named);
-        }
-        text += fmt::format("{}{} at {}", named++ == 0 ? "" : ", ", user, to_rfc3339(expires));
-    }
-    return text;
+    return first_few(users, kMostNamed, [](const auto& user) {
+        return user.second + " at " + to_rfc3339(user.first);
+    });
 }
 
 std::string user_renewal_step(const std::string& user) {

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "common/base/collect.hpp"
-#include "common/base/text.hpp"
+#include "common/base/first_few.hpp"
 #include "coordinator/plan/finding.hpp"
 
 namespace ballast::coordinator {
@@ -19,14 +19,6 @@ using ScramRecords = std::map<kafka::ScramKey, kafka::ScramRecord>;
 constexpr std::size_t kRepairsPerCheck = 10;
 constexpr std::size_t kRepairsPerLook = 200;
 constexpr int kRepairsBeforeFinding = 3;
-
-std::string list_of_names(const std::set<std::string>& all) {
-    auto names = to_vector(all);
-    names.resize(std::min(names.size(), kMostNamed));
-    return join(names, ", ") + (names.size() < all.size()
-                                    ? fmt::format(" and {} more", all.size() - names.size())
-                                    : "");
-}
 
 // The leader knows every change since its snapshot. For the rest, any node that has come so far
 // can be the only one that still has a credential: the fault drops them, but never outdates one.
@@ -113,7 +105,8 @@ Result<void> write_again(ScramAccess& access, const std::vector<PlannedRepair>& 
     }
     if (!users.empty()) {
         look.events.push_back(fmt::format("restored the SCRAM passwords of {}, which {} had lost",
-                                          list_of_names(users), list_of_names(nodes)));
+                                          first_few(users, kMostNamed),
+                                          first_few(nodes, kMostNamed)));
     }
     return {};
 }
@@ -141,7 +134,7 @@ Result<void> undo_crossed_repairs(ScramAccess& access, const kafka::StoredScram&
 Notice lost_users_notice(const std::set<std::string>& users, const std::set<std::string>& nodes) {
     return {.code = "SCRAM_USERS_LOST",
             .message = fmt::format("{} lost SCRAM passwords that Ballast cannot restore: {}",
-                                   list_of_names(nodes), list_of_names(users)),
+                                   first_few(nodes, kMostNamed), first_few(users, kMostNamed)),
             .next_step =
                 "set each password again with `ballast kafka configs`, or replace it with "
                 "`ballast user rotate NAME`. Until then, delete users only with `ballast "
@@ -153,7 +146,7 @@ Notice lost_users_notice(const std::set<std::string>& users, const std::set<std:
 Notice unknown_users_notice(const std::set<std::string>& users) {
     return {.code = "SCRAM_USERS_UNKNOWN",
             .message = "Ballast has passwords of users that Kafka has lost or deleted: " +
-                       list_of_names(users),
+                       first_few(users, kMostNamed),
             .next_step =
                 "run `ballast user rotate NAME` for a user that you need, and `ballast "
                 "user delete NAME` for the others"};

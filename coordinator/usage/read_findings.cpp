@@ -1,7 +1,6 @@
 #include "coordinator/usage/read_findings.hpp"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>
@@ -10,7 +9,7 @@
 #include <tuple>
 
 #include "common/agent_api/symptoms.hpp"
-#include "common/base/collect.hpp"
+#include "common/base/first_few.hpp"
 #include "coordinator/plan/evidence.hpp"
 
 namespace ballast::coordinator {
@@ -50,11 +49,7 @@ bool affects_clients(const ReadFailure& failure) {
 
 std::string name_objects(std::span<const ReadFailure> failures) {
     constexpr std::size_t kNamed = 3;
-    const auto names =
-        to_vector(failures.first(std::min(failures.size(), kNamed)), &ReadFailure::object);
-    return fmt::format(
-        "{}{}", fmt::join(names, ", "),
-        failures.size() > kNamed ? fmt::format(" and {} more", failures.size() - kNamed) : "");
+    return first_few(failures, kNamed, &ReadFailure::object);
 }
 
 Notice failed_coordinator_notice(std::span<const ReadFailure> failures, const std::string& node) {

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "common/document/listeners.hpp"
+#include "common/document/principals.hpp"
 #include "common/tls/authority.hpp"
 #include "common/tls/lifetimes.hpp"
 #include "coordinator/credentials/user_accounts.hpp"
@@ -39,10 +40,6 @@ Result<Revocations> absorb_revocations(const AdminCluster& cluster, const Revoca
     return list;
 }
 
-bool accepts_foreign_certificates(const document::Document& document) {
-    return !document.security.certificates.empty() && any_listener_accepts(document.kafka, "mtls");
-}
-
 bool may_have_foreign_certificate(const document::Document& document, const std::string& user) {
     return accepts_foreign_certificates(document) && !user.starts_with("User:") && user != "*" &&
            !is_reserved_user(user);
@@ -50,8 +47,9 @@ bool may_have_foreign_certificate(const document::Document& document, const std:
 
 bool is_listed_super_user(const document::Document& document, const std::string& user) {
     const auto listed = coordinator::super_users_of(document);
-    return listed.contains("User:" + user) ||
-           (any_listener_accepts(document.kafka, "mtls") && listed.contains("User:CN=" + user));
+    return std::ranges::any_of(
+        principals_of_user(document, user),
+        [&](const std::string& principal) { return listed.contains(principal); });
 }
 
 std::chrono::sys_seconds certificates_revoked_until(const Revocations& list,

@@ -19,10 +19,8 @@ namespace ballast {
 Result<Revocations> absorb_revocations(const AdminCluster& cluster, const Revocations& of_nodes,
                                        bool drops_expired = false);
 
-// Whether another CA issues the certificates that an mTLS listener accepts.
-bool accepts_foreign_certificates(const document::Document& document);
-// Whether that CA can have issued one to this user. "User:ann" and "*" are spellings from ACLs,
-// whose revocation would stop nobody.
+// Whether another CA can have issued a certificate to this user. "User:ann" and "*" are spellings
+// from ACLs, whose revocation would stop nobody.
 bool may_have_foreign_certificate(const document::Document& document, const std::string& user);
 // Whether the user is listed as one, by its name or by the subject of its certificate.
 bool is_listed_super_user(const document::Document& document, const std::string& user);

@@ -11,7 +11,7 @@
 #include "common/base/json.hpp"
 #include "common/base/plural.hpp"
 #include "common/base/text.hpp"
-#include "common/document/listeners.hpp"
+#include "common/document/principals.hpp"
 #include "coordinator/admin/declared/declared_users.hpp"
 #include "coordinator/admin/declared/folder_store.hpp"
 #include "coordinator/admin/declared/overrides.hpp"
@@ -102,12 +102,6 @@ Result<bool> has_issued_credentials(const AdminCluster& cluster, const document:
     }
     TRY(const auto in_kafka, ClusterIssuer(cluster).mechanisms(name));
     return !in_kafka.empty();
-}
-
-// Only its issuer can end such a login.
-bool accepts_tickets_or_tokens(const document::Document& document) {
-    return any_listener_accepts(document.kafka, "kerberos") ||
-           any_listener_accepts(document.kafka, "oauthbearer");
 }
 
 }  // namespace

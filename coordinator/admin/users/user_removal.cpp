@@ -8,6 +8,7 @@
 
 #include "common/base/collect.hpp"
 #include "common/base/text.hpp"
+#include "common/document/principals.hpp"
 #include "coordinator/admin/cluster_kafka.hpp"
 #include "coordinator/admin/users/enforcement.hpp"
 #include "coordinator/admin/users/revoked_users.hpp"

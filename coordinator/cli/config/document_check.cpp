@@ -98,11 +98,18 @@ Result<CheckedDocument> check_document(const std::filesystem::path& file) {
         return document::read(text, out.file, out.accepted ? &*out.accepted : nullptr,
                               /*may_add_pools=*/false, {}, reach);
     };
-    // Nothing says where a new cluster will run. On hosts, its users and ACLs need no further keys.
+    // Nothing says where a new cluster will run, and only one on hosts is strict by default.
     auto reading = read_for(document::Reach::loopback);
-    if (!reading) {
-        if (auto on_hosts = read_for(document::Reach::network)) {
-            reading = std::move(on_hosts);
+    auto elsewhere = read_for(document::Reach::network);
+    std::string refusal = "`ballast init` and `ballast nodes prepare` would refuse this: ";
+    if (!reading && elsewhere) {
+        std::swap(reading, elsewhere);
+        refusal = "`ballast up` would refuse this without `security: strict`: ";
+    }
+    if (reading && !elsewhere) {
+        for (auto& problem : elsewhere.error()) {
+            problem.message.insert(0, refusal);
+            reading->warnings.push_back(std::move(problem));
         }
     }
     if (reading) {

@@ -123,9 +123,9 @@ Result<int> run_nodes_prepare(const Reader& read, const ClusterChoice& choice, T
         "check from here:  "
         "ballast status --name {0}\nTo manage the cluster from elsewhere:  ballast context add {0} "
         "--archive {1}\nThe bundles contain private keys. Hosts and clients use the ports listed "
-        "in docs/install-hosts.md. Kafka and ZooKeeper traffic is plaintext unless you configure "
-        "TLS, so restrict access to that network.\nHosts that have joined need no more bundles; "
-        "see docs/host-bundles.md.\n",
+        "in docs/install-hosts.md. Unless the cluster is strict or has TLS, its traffic is "
+        "plaintext, so restrict access to that network.\nHosts that have joined need no more "
+        "bundles; see docs/host-bundles.md.\n",
         made.layout.cluster.cluster, made.archives.back().filename().string()));
     return 0;
 }

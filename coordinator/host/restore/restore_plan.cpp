@@ -8,6 +8,7 @@
 #include <set>
 
 #include "common/base/clock.hpp"
+#include "common/base/first_few.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/replication_password.hpp"
@@ -81,14 +82,7 @@ constexpr std::array kStateSubjects{
     StateSubject{"nodes/", "the current identities or keys of nodes"},
     StateSubject{"", "other files"}};
 
-// "a, b, c and 2 more"
-std::string first_few(const std::set<std::string>& names) {
-    constexpr std::size_t kShown = 10;
-    std::vector<std::string> shown(names.begin(), names.end());
-    shown.resize(std::min(shown.size(), kShown));
-    return join(shown, ", ") +
-           (names.size() > kShown ? fmt::format(" and {} more", names.size() - kShown) : "");
-}
+constexpr std::size_t kMostInConflict = 10;
 
 class RestorePlanner {
   public:
@@ -289,8 +283,8 @@ class RestorePlanner {
                                                                  : below.stem().string());
         }
         for (const auto& [subject, names] : lost) {
-            plan_.conflicts.push_back(
-                fmt::format("{} would be lost: {}", subject->words, first_few(names)));
+            plan_.conflicts.push_back(fmt::format("{} would be lost: {}", subject->words,
+                                                  first_few(names, kMostInConflict)));
         }
         if (!on_hosts_ && std::ranges::any_of(found_.nodes, [&](const std::string& node) {
                 return plan_.replaced.contains(fmt::format("nodes/{}/pki/ca.crt", node));
@@ -317,12 +311,12 @@ class RestorePlanner {
             plan_.conflicts.push_back(fmt::format(
                 "nodes that were added after the backup would no longer be managed, although they "
                 "may hold replicas: {}",
-                first_few(added)));
+                first_few(added, kMostInConflict)));
         }
         if (knows_members && !returning.empty()) {
             plan_.conflicts.push_back(fmt::format(
                 "nodes that were removed or lost after the backup would be members again: {}",
-                first_few(returning)));
+                first_few(returning, kMostInConflict)));
         } else if (!returning.empty()) {
             plan_.notes.push_back(fmt::format(
                 on_hosts_ ? fmt::runtime("the backup lists the nodes {}; if nodes were added or "
@@ -330,7 +324,7 @@ class RestorePlanner {
                                          "before you create host bundles")
                           : fmt::runtime("the directory has no volume of {}, and a backup has no "
                                          "Kafka data; put the volumes back before `ballast up`"),
-                first_few(returning)));
+                first_few(returning, kMostInConflict)));
         }
     }
 
@@ -350,8 +344,9 @@ class RestorePlanner {
                 "the current journal would be replaced, and it cannot be read: " +
                 lost.error().message);
         } else if (!lost->empty()) {
-            plan_.conflicts.push_back("the current record of operations would be lost: " +
-                                      first_few({lost->begin(), lost->end()}));
+            plan_.conflicts.push_back(
+                "the current record of operations would be lost: " +
+                first_few(std::set(lost->begin(), lost->end()), kMostInConflict));
         } else if (!on_hosts_ && !present_.journal->empty() &&
                    operations_not_in(backup_.journal, *present_.journal) ==
                        std::vector<std::string>()) {

@@ -130,6 +130,7 @@ Result<void> start_as_coordinator(const JoinOutcome& site, JoinedHost host, Mach
     host.subject = new_host_subject();
     host.issuer = authority_digest(authorities.signing);
     TRY(const auto issued, authority.issue({.name = host.subject}));
+    host.certificate = issued.certificate;
     TRY(const auto trusted, read_file(home.ca_certificate()));
     record.coordinator = true;
     TRY_VOID(store_private_file(home.root / file_name::kMachine, to_json_text(record)));

@@ -11,6 +11,7 @@
 
 #include "common/agent_api/error_table.hpp"
 #include "common/agent_api/symptoms.hpp"
+#include "common/base/first_few.hpp"
 #include "common/base/plural.hpp"
 #include "common/base/shell_word.hpp"
 #include "coordinator/plan/evidence.hpp"
@@ -54,9 +55,7 @@ bool is_without_restarts(const ClusterView& view) {
 
 std::string some_of(const std::set<std::string>& names) {
     constexpr std::size_t kShown = 5;
-    const std::vector all(names.begin(), names.end());
-    return fmt::format("{}{}", fmt::join(std::span(all).first(std::min(kShown, all.size())), ", "),
-                       all.size() > kShown ? fmt::format(" and {} more", all.size() - kShown) : "");
+    return first_few(names, kShown);
 }
 
 std::vector<std::string> first_named(const std::set<std::string>& names) {

@@ -16,6 +16,7 @@
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/revocations.hpp"
+#include "common/tls/authority.hpp"
 #include "tests/integration/support/test_cluster.hpp"
 
 namespace ballast::test {
@@ -220,15 +221,38 @@ TEST_F(RevokedUsers, AreOutWithZooKeeperEvenAsSuperUsers) {
     expect_refused("alice", "alice-2", "kafka-0");
 }
 
+// The builder reads its list from beside its class file.
+std::filesystem::path copy_of_class_files() {
+    std::filesystem::path classes = trim(run_command({"mktemp", "-d"}).out);
+    std::filesystem::copy(EXTENSIONS_DIR "/classes", classes,
+                          std::filesystem::copy_options::recursive);
+    return classes;
+}
+
+TEST(PrincipalsClassFiles, RefuseARevokedCertificateWhateverTheMappingRulesAre) {
+    const auto classes = copy_of_class_files();
+    const auto authority = tls::Authority::create("demo").value();
+    for (const char* const user : {"alice", "bob"}) {
+        ASSERT_TRUE(
+            write_file_durably(classes / user, authority.issue({.name = user})->certificate));
+    }
+    const Revocations list{{"alice", {.number = 1, .certificates_until = kRevokedForGood}}};
+    ASSERT_TRUE(write_file_durably(classes / "ballast/revocations", revocations_text(list)));
+    const auto played = run_command(
+        {"java", "-cp", (kafka_home("4.4.0") / "libs/*").string() + ":" + classes.string(),
+         PRINCIPALS_TEST_DIR "/RevokedSubject.java", classes / "alice", classes / "bob"});
+    EXPECT_EQ(played.out, "refused\nUser:OU=none,CN=bob\nrefused\nUser:bob\nrefused\nUser:team\n")
+        << played.err;
+    std::filesystem::remove_all(classes);
+}
+
 // Without the Java agent, Kafka 4.4 would not ask the builder again, and the proof says so.
 TEST(PrincipalsClassFiles, CloseALoginBetweenTheListAndTheNewPassword) {
     const Revocations list{{"alice", {.number = 1}}};
     for (const auto& [version, has_agent, proof] :
          {std::tuple{"3.9.2", false, "asked"}, std::tuple{"4.4.0", false, "cached"},
           std::tuple{"4.4.0", true, "asked"}}) {
-        const std::filesystem::path classes = trim(run_command({"mktemp", "-d"}).out);
-        std::filesystem::copy(EXTENSIONS_DIR "/classes", classes,
-                              std::filesystem::copy_options::recursive);
+        const auto classes = copy_of_class_files();
         ASSERT_TRUE(write_file_durably(classes / "ballast/next", revocations_text(list)));
         const auto played = run_command(
             {"java",

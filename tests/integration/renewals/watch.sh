@@ -79,8 +79,10 @@ wait_until() { # UNIX_TIME, which is an expiry
   while [ "$(date +%s)" -le "$1" ]; do sleep 1; done
 }
 
-nothing_was_rejected() {
-  ! grep rejected "$work/presented" && ! grep -Ei 'certificate|Traceback' "$work/client.log"
+# shellcheck disable=SC2120  # only one caller has an exception
+nothing_was_rejected() { # [ADDRESS:PORT UNIX_TIME]: this port counts only after that time
+  awk -v port="${1:-}" -v after="${2:-0}" '$2 == "rejected" && ($1 != port || $3 > after) { print; found = 1 }
+    END { exit found }' "$work/presented" && ! grep -Ei 'certificate|Traceback' "$work/client.log"
 }
 
 no_record_failed() {

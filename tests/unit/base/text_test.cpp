@@ -1,4 +1,5 @@
 #include "common/base/text.hpp"
+#include "common/base/first_few.hpp"
 #include "common/base/utf8.hpp"
 
 #include <gmock/gmock.h>
@@ -67,6 +68,14 @@ TEST(Text, TheNearestWordIsASlipOfThePenAway) {
     EXPECT_EQ(nearest("colour", words), std::nullopt);
     EXPECT_EQ(nearest("", words), std::nullopt);
     EXPECT_EQ(nearest("x", {}), std::nullopt);
+}
+
+TEST(Text, ALongListNamesItsFirstElementsAndCountsTheRest) {
+    const std::vector<std::string> names{"a", "b", "c"};
+    EXPECT_EQ(first_few(names, 3), "a, b, c");
+    EXPECT_EQ(first_few(names, 2), "a, b and 1 more");
+    EXPECT_EQ(first_few(names, 1, to_upper), "A and 2 more");
+    EXPECT_EQ(first_few(std::vector<std::string>(), 2), "");
 }
 
 }  // namespace

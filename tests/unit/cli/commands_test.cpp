@@ -161,6 +161,21 @@ TEST_F(Commands, ConfigValidateSumsUpAGoodDocument) {
     EXPECT_THAT(fake_.out, HasSubstr("\"valid\": true"));
 }
 
+TEST_F(Commands, ConfigValidateSaysWhereAFileWouldBeRefused) {
+    const auto warnings_about = [this](const std::string& lines) {
+        fake_.err.clear();
+        const auto path = file("apiVersion: ballast/v1\nname: fresh\n" + lines);
+        EXPECT_EQ(ballast({"config", "validate", path}), 0) << fake_.err;
+        return fake_.err;
+    };
+    EXPECT_THAT(
+        warnings_about("tls: {replication: false}\n"),
+        HasSubstr("tls.replication: `ballast init` and `ballast nodes prepare` would refuse"));
+    EXPECT_EQ(warnings_about("security: open\ntls: {replication: false}\n"), "");
+    EXPECT_THAT(warnings_about("users: [{name: shop}]\n"), HasSubstr("`ballast up` would refuse"));
+    EXPECT_EQ(warnings_about("security: strict\nusers: [{name: shop}]\n"), "");
+}
+
 TEST_F(Commands, ConfigValidateListsEveryProblem) {
     const auto bad = file("apiVersion: ballast/v1\nname: demo\nkafka: {replica: 3}\nzoo: 1\n");
     EXPECT_EQ(ballast({"config", "validate", bad}), 1);

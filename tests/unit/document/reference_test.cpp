@@ -31,7 +31,7 @@ kafka:
   config: {num.partitions: 6}
 ```
 
-`ballast config validate FILE` reports all problems at once, each with its line, column, key and a hint.
+`ballast config validate FILE` reports all problems at once, each with its line, column, key and a hint. For a new cluster, it warns about what only `ballast init` or only `ballast up` would refuse.
 If a newer version of Ballast refuses a value that the cluster already uses, that value keeps its meaning
 and causes at most a warning.
 

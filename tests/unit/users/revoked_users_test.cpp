@@ -2,14 +2,19 @@
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <openssl/bio.h>
+#include <openssl/x509.h>
 
 #include <cerrno>
+#include <cstddef>
 #include <filesystem>
 #include <set>
+#include <string>
 #include <vector>
 
 #include "common/base/version.hpp"
 #include "common/tls/authority.hpp"
+#include "common/tls/handles.hpp"
 #include "coordinator/admin/users/user_removal.hpp"
 #include "coordinator/guard/acl_words.hpp"
 #include "coordinator/guard/user_rights.hpp"
@@ -194,6 +199,28 @@ TEST_F(RevokedUsers, ADeletionCoversThePrincipalThatIsTheSubjectOfTheCertificate
 
     document_.kafka.listeners.clear();
     EXPECT_TRUE(guard::rights_to_remove("ann", present, document_).empty());
+}
+
+TEST_F(RevokedUsers, TheSubjectThatBallastIssuesCountsAsTheUser) {
+    const tls::Buffer printed(BIO_new(BIO_s_mem()));
+    X509_NAME_print_ex(printed.get(), X509_get_subject_name(tls::parse_certificate(issue()).get()),
+                       0, XN_FLAG_RFC2253);
+    char* text = nullptr;
+    const auto size = BIO_get_mem_data(printed.get(), &text);
+    const std::string subject(text, static_cast<std::size_t>(size));
+
+    coordinator::Inventory present;
+    present.acls = std::set{read_right(subject.c_str(), "a"), read_right("OU=sales,CN=ann", "a")};
+    present.quotas[{{"user", subject}}]["producer_byte_rate"] = 1;
+    const auto rights = guard::rights_to_remove("ann", present, document_);
+    EXPECT_THAT(rights.acls.removed, ElementsAre(read_right(subject.c_str(), "a")));
+    EXPECT_EQ(rights.quotas.size(), 1U);
+
+    document_.authorization.super_users = {subject};
+    EXPECT_THAT(removal_warnings("ann", {}, document_), ElementsAre(HasSubstr("super user")));
+    EXPECT_THAT(removal_warnings("bob", {}, document_), IsEmpty());
+    ASSERT_TRUE(revoke_in(list_, document_, "ann", "", SystemClock().wall()));
+    EXPECT_EQ(list_["ann"].expires, kRevokedForGood);
 }
 
 TEST_F(RevokedUsers, ADeletionClaimsNothingThatAnotherIssuerDecides) {
