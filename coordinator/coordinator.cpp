@@ -289,6 +289,10 @@ int Coordinator::run() {
         }
     });
     keeper_.own().deployment = in_.deployment;
+    if (in_.deployment == Deployment::kubernetes) {
+        keeper_.never_rest();  // The disruption budgets allow an eviction without asking.
+    }
+    keeper_.on_change([this] { operations_.wake(); });
     keeper_.start();
     operations_.start();
     log(fmt::format("coordinator {} is monitoring {} nodes and listening on {}:{}", in_.version,

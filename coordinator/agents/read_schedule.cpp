@@ -71,7 +71,7 @@ void ReadSchedule::note_snapshot(const ClusterView& view, milliseconds cost, Ste
     const auto digest = healthy_digest(view);
     if (std::exchange(digest_, digest) != digest || !digest) {
         note_change(ended);
-    } else if (ended - changed_ >= least_ * 10) {
+    } else if (may_rest_ && ended - changed_ >= least_ * 10) {
         // An expensive snapshot cannot be had on demand, so it must not get any older.
         rest_factor_ = period_ > least_ ? 1 : rest_factor(view.kafka);
     }
@@ -87,7 +87,7 @@ ReadSchedule::Read ReadSchedule::next() const {
     auto due = std::max(snapshot_.began + period(), snapshot_.ended + period_ / 10);
     if (period_ <= least_ && snapshot_.wanted > snapshot_.began) {
         const auto after = snapshot_.wanted > snapshot_.ended ? snapshot_.began : snapshot_.ended;
-        due = std::min(due, after + period_ / 10);
+        due = std::min(due, after + period_ / 20);
     }
     // The reads of a move take at most half of the time.
     const auto topics_due =

@@ -29,6 +29,7 @@ class ReadSchedule {
     void want_topics(SteadyTime now);
     // It ends the rest, as the two calls above do.
     void note_change(SteadyTime now);
+    void never_rest() { may_rest_ = false; }
     // `view` has the result, and `cost` is as in MetadataReader.
     void note_snapshot(const ClusterView& view, std::chrono::milliseconds cost, SteadyTime began,
                        SteadyTime ended);
@@ -48,6 +49,7 @@ class ReadSchedule {
 
     std::chrono::milliseconds least_;
     std::chrono::milliseconds period_;
+    bool may_rest_ = true;
     int rest_factor_ = 1;
     SteadyTime changed_;
     std::optional<std::size_t> digest_;

@@ -14,6 +14,8 @@
 #include <set>
 #include <utility>
 
+#include "common/net/pause.hpp"
+#include "common/net/wakeup.hpp"
 #include "coordinator/agents/agent_polls.hpp"
 #include "coordinator/agents/read_schedule.hpp"
 #include "coordinator/agents/topic_reader.hpp"
@@ -34,16 +36,10 @@ std::vector<WatchedNode> in_order(std::vector<WatchedNode> nodes) {
 
 constexpr const char* kNotPolled = "it has not been polled yet";
 
-void cancel_all(const std::set<net::steady_timer*>& timers) {
-    for (auto* timer : timers) {
-        timer->cancel();
-    }
-}
-
 // A change of any of these can have changed Kafka's metadata.
 auto condition_of(const NodeView& node) {
     return std::tuple(node.state, node.incarnation, node.silence.empty(), node.offline_log_dirs,
-                      node.conditions.size());
+                      node.conditions.size(), node.ready, node.topics_known);
 }
 
 }  // namespace
@@ -81,16 +77,23 @@ struct ViewKeeper::State {
     std::map<std::string, DiskGrowth> disks;
     std::deque<net::cancellation_signal> stops;
     bool stopped = false;
-    SteadyTime wanted{};                   // facts that were asked for before are asked for anew
-    std::set<net::steady_timer*> pauses;   // of those who ask each period
-    std::set<net::steady_timer*> waiters;  // for facts
+    SteadyTime wanted{};  // facts that were asked for before are asked for anew
+    Wakeup questions;     // for those who ask each period
+    Wakeup facts;         // for those who wait for an answer
+    std::function<void()> on_change = [] {};
 
-    // Many who ask within a moment do not make the agents be asked more often than that.
     void want_reports(SteadyTime question) {
-        if (question - wanted > times.period / 10) {
-            wanted = question;
-            cancel_all(pauses);
+        wanted = question;
+        questions.notify();
+    }
+
+    // Whoever started a node waits for it. All starting nodes share ten polls in each period.
+    milliseconds period_of(const NodeView& node) const {
+        if (node.state != node_state::kStarting || !node.silence.empty()) {
+            return times.period;
         }
+        const auto starting = std::ranges::count(view.nodes, node.state, &NodeView::state);
+        return times.period * std::min<std::ptrdiff_t>(starting, 10) / 10;
     }
 
     // A decision must not rely on the older metadata that is good enough at rest.
@@ -174,11 +177,14 @@ struct ViewKeeper::State {
         if (auto* const place = node_named(name); place != nullptr && named[name] == asked) {
             node.sync = place->sync;  // A snapshot may have changed these two meanwhile.
             node.caught_up = place->caught_up;
-            if (condition_of(node) != condition_of(*place)) {
-                schedule.note_change(clock.steady());
-                next_read.cancel();
-            }
+            const bool has_changed = condition_of(node) != condition_of(*place);
             *place = std::move(node);
+            if (has_changed) {
+                schedule.want_snapshot(clock.steady());
+                next_read.cancel();
+                on_change();
+            }
+            co_return period_of(*place);
         }
         co_return times.period;
     }
@@ -231,22 +237,6 @@ struct ViewKeeper::State {
 
 namespace {
 
-// A timer's place in a list of those that others may cancel.
-class Listed {
-  public:
-    Listed(std::set<net::steady_timer*>& timers, net::steady_timer& timer)
-        : timers_(timers), timer_(timer) {
-        timers_.insert(&timer_);
-    }
-    ~Listed() { timers_.erase(&timer_); }
-    Listed(const Listed&) = delete;
-    Listed& operator=(const Listed&) = delete;
-
-  private:
-    std::set<net::steady_timer*>& timers_;
-    net::steady_timer& timer_;
-};
-
 // Calls `work` again and again, as often as it says, until it is cancelled.
 template <class State, class Work>
 net::awaitable<void> repeat(std::shared_ptr<State> state, Work work) {
@@ -256,18 +246,17 @@ net::awaitable<void> repeat(std::shared_ptr<State> state, Work work) {
         if (!next) {
             co_return;
         }
-        const auto period = *next;
-        const auto passed = std::chrono::duration_cast<milliseconds>(state->clock.steady() - began);
-        cancel_all(state->waiters);
-        // Somebody who is slower than the period is not asked without a pause.
-        const bool soon = began < state->wanted;
-        net::steady_timer timer(state->executor,
-                                soon ? period / 10 : std::max(period - passed, period / 10));
-        std::optional<Listed> listed;
-        if (!soon) {
-            listed.emplace(state->pauses, timer);
+        const auto left = [&](milliseconds time) { return began + time - state->clock.steady(); };
+        const auto shortest = state->times.period / 20;
+        state->facts.notify();
+        if (began >= state->wanted) {
+            // Somebody who is slower than the period is not asked without a pause.
+            co_await state->questions.pause(std::max<SteadyTime::duration>(left(*next), shortest));
         }
-        co_await timer.async_wait(net::as_tuple(net::use_awaitable));
+        // Many who ask within a moment do not make the agents be asked more often than this.
+        if (!state->stopped && left(shortest).count() > 0) {
+            co_await async_pause(left(shortest));
+        }
         if (state->stopped) {
             co_return;
         }
@@ -319,20 +308,16 @@ net::awaitable<void> read_metadata(std::shared_ptr<State> state) {
             poll_new_nodes(state);
         }
         co_await (next.is_snapshot ? state->take_snapshot() : state->read_followed());
-        cancel_all(state->waiters);
+        state->facts.notify();
     }
 }
 
 // It ends when `is_known` holds, and after `limit` at the latest.
 template <class State, class Condition>
 net::awaitable<void> wait_for_facts(State& state, milliseconds limit, Condition is_known) {
-    net::steady_timer timer(state.executor, limit);
-    const Listed listed(state.waiters, timer);
-    while (!state.stopped && !is_known()) {
-        const auto [code] = co_await timer.async_wait(net::as_tuple(net::use_awaitable));
-        if (!code) {
-            co_return;
-        }
+    const auto ends = std::chrono::steady_clock::now() + limit;
+    while (!state.stopped && !is_known() && std::chrono::steady_clock::now() < ends) {
+        co_await state.facts.pause(ends - std::chrono::steady_clock::now());
     }
 }
 
@@ -348,14 +333,22 @@ ViewKeeper::~ViewKeeper() {
     for (auto& stop : state_->stops) {
         stop.emit(net::cancellation_type::terminal);
     }
-    cancel_all(state_->waiters);
+    state_->facts.notify();
 }
 
 void ViewKeeper::set_nodes(std::vector<WatchedNode> nodes) {
     state_->next_nodes = std::move(nodes);
-    cancel_all(state_->pauses);
+    state_->questions.notify();
     state_->schedule.want_snapshot(state_->clock.steady());
     state_->next_read.cancel();
+}
+
+void ViewKeeper::on_change(std::function<void()> tell) {
+    state_->on_change = std::move(tell);
+}
+
+void ViewKeeper::never_rest() {
+    state_->schedule.never_rest();
 }
 
 void ViewKeeper::start() {
@@ -375,7 +368,9 @@ net::awaitable<void> ViewKeeper::catch_up(milliseconds limit) {
 net::awaitable<void> ViewKeeper::follow(std::vector<std::string> topics, milliseconds limit) {
     const auto state = state_;
     const auto question = state->clock.steady();
-    state->want_reports(question);  // They have the canaries' latency.
+    if (question - state->wanted >= state->times.period / 4) {
+        state->want_reports(question);  // They have the canaries' latency.
+    }
     if (topics.empty()) {
         state->schedule.note_change(question);
         state->follow_schedule();

@@ -6,6 +6,7 @@
 #include <boost/asio/awaitable.hpp>
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -44,6 +45,10 @@ class ViewKeeper {
     ViewKeeper(const ViewKeeper&) = delete;
     ViewKeeper& operator=(const ViewKeeper&) = delete;
 
+    // `tell` is called when a report shows another state of a node.
+    void on_change(std::function<void()> tell);
+    // For a cluster whose nodes others may stop at any time, on the strength of this view.
+    void never_rest();
     void start();
     // Until every fact was asked for after this call, or who is asked did not answer; who can be
     // asked cheaply is asked before its turn. At most `limit`: a large cluster's metadata may be

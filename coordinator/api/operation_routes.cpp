@@ -14,6 +14,7 @@
 #include "common/base/json.hpp"
 #include "common/base/json_array.hpp"
 #include "common/base/json_null.hpp"
+#include "common/base/text.hpp"
 #include "common/http/envelope.hpp"
 #include "coordinator/api/api_row.hpp"
 #include "coordinator/api/document_routes.hpp"
@@ -100,8 +101,25 @@ net::awaitable<Response> copy_journal(ApiParts& parts, Request /*request*/) {
     co_return http::json_response(co_await export_journal(parts));
 }
 
+// As RFC 7240 has it, a preference that is not understood is ignored.
+std::chrono::seconds preferred_wait(const Request& request) {
+    constexpr std::string_view kWait = "wait=";
+    constexpr std::int64_t kLongest = 10;
+    const auto prefer = request.headers.find("prefer");
+    if (prefer == request.headers.end() || !prefer->second.starts_with(kWait)) {
+        return {};
+    }
+    const auto seconds = parse_integer(prefer->second.substr(kWait.size()));
+    return std::chrono::seconds{std::clamp<std::int64_t>(seconds.value_or(0), 0, kLongest)};
+}
+
 net::awaitable<Response> show(ApiParts& parts, Request request) {
     const auto& id = request.parameters["id"];
+    const auto* const before = parts.operations.book().find(id);
+    if (const auto wait = preferred_wait(request);
+        before != nullptr && acts(before->state) && wait.count() > 0) {
+        co_await parts.operations.await_news(wait);
+    }
     const auto* const operation = parts.operations.book().find(id);
     co_return operation == nullptr ? http::error_response(no_such(id))
                                    : http::json_response(answer(parts, *operation));
@@ -238,6 +256,17 @@ ApiOperation begin_row(ApiParts& parts) {
     return operation;
 }
 
+ApiOperation show_row(ApiParts& parts) {
+    auto operation =
+        row(parts, "GET", "/v1/operations/{id}", show, "getOperation",
+            "Returns an operation with its nodes, what it is waiting for, and its history",
+            "Operation");
+    operation.headers = {{.name = "prefer",
+                          .description = "With `wait=N`, the answer for a running operation waits "
+                                         "for its next progress, for up to N or 10 seconds."}};
+    return operation;
+}
+
 ApiOperation watch_row(ApiParts& parts) {
     auto operation =
         row(parts, "GET", "/v1/operations/{id}/events", show, "watchOperation",
@@ -292,9 +321,7 @@ std::vector<ApiOperation> make_operation_rows(ApiParts& parts) {
         begin_row(parts),
         row(parts, "GET", "/v1/operations", list, "listOperations",
             "Lists the last 100 operations, newest first", "Operations"),
-        row(parts, "GET", "/v1/operations/{id}", show, "getOperation",
-            "Returns an operation with its nodes, what it is waiting for, and its history",
-            "Operation"),
+        show_row(parts),
         watch_row(parts),
         row(parts, "POST", "/v1/operations/{id}/pause", steer<OperationEvent::pause>,
             "pauseOperation", "Pauses an operation after the work in progress has finished",

@@ -1,6 +1,6 @@
 ballast_library(coordinator_operations
   SOURCES advance.cpp answers.cpp claims.cpp kinds.cpp operation.cpp order.cpp stalls.cpp step.cpp
-    turns.cpp
+    turns.cpp wait_times.cpp
     clients/canaries.cpp clients/client_check.cpp
     drains/drain_copies.cpp drains/drain_record.cpp drains/drain_survey.cpp
     drains/drained_brokers.cpp drains/draining.cpp drains/original_orders.cpp
@@ -19,5 +19,5 @@ ballast_library(coordinator_operations
   DEPS ballast_agent_messages ballast_coordinator_plan)
 ballast_library(coordinator_operation_runner IO
   SOURCES runner/aftercare.cpp runner/drain_keeper.cpp runner/give_order.cpp runner/move_questions.cpp
-    runner/operation_runner.cpp runner/quorum_orders.cpp runner/send_order.cpp
+    runner/move_readings.cpp runner/operation_runner.cpp runner/quorum_orders.cpp runner/send_order.cpp
   DEPS ballast_coordinator_agents ballast_coordinator_operations)

@@ -181,6 +181,7 @@ Step advance(Operation& operation, RuntimeState& state, const Situation& situati
         }
         if (!state.progress.operation.empty() && state.progress.operation != operation.id) {
             state.moving = {};  // this operation began before the runner had rested
+            state.leaders.elections = 0;
         }
         note_stage(operation, state.progress, situation.now);
         claim_agents(state.claims, situation, step);

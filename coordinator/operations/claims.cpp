@@ -20,6 +20,14 @@ std::uint64_t take_charge(ClaimState& claims, const ClusterView& view, std::uint
     return std::max(kept, seen) + 1;
 }
 
+bool is_next_in_charge(const ClusterView& view, std::uint64_t kept) {
+    const auto is_known = [&](const NodeView& node) {
+        return is_fresh(view, node.heard) && node.epoch <= kept;
+    };
+    return !view.agentless && kept > 0 && !view.nodes.empty() &&
+           std::ranges::all_of(view.nodes, is_known);
+}
+
 // Every agent that is heard must have our epoch, and its report must say so: what an earlier
 // coordinator had ordered is then in the report, too. One that is silent counts as down.
 void claim_agents(const ClaimState& claims, const Situation& now, Step& step) {

@@ -21,6 +21,10 @@ struct ClaimState {
 std::uint64_t take_charge(ClaimState& claims, const ClusterView& view, std::uint64_t kept,
                           SteadyTime now);
 
+// Whether the agents last obeyed the coordinator whose journal has the epoch `kept`. Any other one
+// takes charge only for an operation, so that a forgotten coordinator fences nobody by starting.
+bool is_next_in_charge(const ClusterView& view, std::uint64_t kept);
+
 // Adds a wait to the step for each agent that is not claimed yet.
 void claim_agents(const ClaimState& claims, const Situation& now, Step& step);
 

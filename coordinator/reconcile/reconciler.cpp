@@ -6,7 +6,6 @@
 
 #include "common/base/text.hpp"
 #include "common/cluster/roles.hpp"
-#include "common/net/pause.hpp"
 #include "coordinator/operations/drains/drained_brokers.hpp"
 #include "coordinator/operations/journal/outdated.hpp"
 #include "coordinator/plan/health/stray_rules.hpp"
@@ -222,7 +221,7 @@ net::awaitable<void> run_reconciler(GateParts& parts,
     Reconciler reconciler(parts, std::move(refresh_notices));
     for (;;) {
         const bool advanced = co_await reconciler.step_all();
-        co_await async_pause(advanced ? 50ms : 250ms);
+        co_await parts.operations.await_news(advanced ? 10ms : 250ms);
     }
 }
 

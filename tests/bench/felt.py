@@ -39,6 +39,10 @@ class Cluster(clusters.Ballast):
     def ask(self, *words):
         return json.loads(self.ballast(*words, "-o", "json"))
 
+    def events_since(self, moment):
+        since = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(moment))
+        return [json.loads(line) for line in self.ballast("events", "--since", since, "-o", "json").splitlines()]
+
     def partitions(self, topic):
         """None where the broker that was asked does not know the topic yet."""
         done = self.run("topic", "describe", topic, "-o", "json")
@@ -162,9 +166,8 @@ def measure_once(cluster, commands, before, rate):
     finally:
         seconds = time.time() - began
         felt = canary.end()
-    since = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(began - 10))
-    events = [json.loads(line) for line in cluster.ballast("events", "--since", since, "-o", "json").splitlines()]
-    return {"seconds": seconds, "busy_percent": canary.busy_percent, "felt": felt, "events": events,
+    events = cluster.events_since(began - 10)
+    return {"began": began, "seconds": seconds, "busy_percent": canary.busy_percent, "felt": felt, "events": events,
             "stall": max((one["ms"] for one in felt["during"]["longest_without_ack"]), default=0) / 1000}
 
 

@@ -15,6 +15,8 @@ namespace ballast::cli {
 namespace {
 
 constexpr std::chrono::milliseconds kLookAgain{500};
+// The coordinator holds each answer back until it has news.
+constexpr std::chrono::milliseconds kBetweenAnswers{50};
 // A coordinator that was killed or upgraded goes on where it was.
 constexpr std::chrono::seconds kCoordinatorAway{60};
 // Facts that are missing come within seconds, and the coordinator waits for them.
@@ -101,8 +103,12 @@ std::expected<Json::Value, int> watch_operation(const Coordinator& coordinator,
     const SystemClock clock;
     const auto watch_command = "ballast operations watch " + id;
     auto heard = clock.steady();
+    http::ClientRequest request{.target = "/v1/operations/" + id};
+    std::chrono::milliseconds pause{};
     do {
-        auto operation = ask_coordinator(coordinator, {.target = "/v1/operations/" + id});
+        auto operation = ask_coordinator(coordinator, request);
+        request.headers = {{"Prefer", "wait=1"}};
+        pause = operation ? kBetweenAnswers : kLookAgain;
         if (operation) {
             heard = clock.steady();
             terminal.result()["operation"] = *operation;
@@ -119,7 +125,7 @@ std::expected<Json::Value, int> watch_operation(const Coordinator& coordinator,
                 report_error(terminal, timeout_error(deadline, id, operation_continues(deadline)),
                              watch_command));
         }
-    } while (!terminal.reader_gone() && !interrupts.wait(kLookAgain));
+    } while (!terminal.reader_gone() && !interrupts.wait(pause));
     terminal.failure() = {
         .message = fmt::format("stopped watching {}; {}", id, operation_continues(deadline)),
         .code = "INTERRUPTED",

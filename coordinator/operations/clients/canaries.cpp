@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "coordinator/operations/leaders/leaders_return.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/stops/settled.hpp"
 
@@ -21,6 +22,15 @@ constexpr std::chrono::seconds kLearnsFirst{20};  // Before the first stop, no s
 bool has_begun(const Operation& operation) {
     return std::ranges::any_of(operation.nodes,
                                [](const auto& node) { return node.began.has_value(); });
+}
+
+// A stall needs this long to show in the canaries.
+std::chrono::milliseconds stall_shows(const CanaryState& canaries) {
+    return std::min<std::chrono::milliseconds>(canaries.clients_may_wait * 2, kCalm);
+}
+
+Blocker clients_rest() {
+    return {.code = "CLIENTS_REST", .message = "pausing to let clients recover"};
 }
 
 // Serving ones of whose clients nothing is known. A lone broker has no canary.
@@ -90,7 +100,7 @@ void note_waits(Operation& operation, const ClusterView& view) {
 }
 
 std::optional<Blocker> clients_object(Operation& operation, CanaryState& canaries,
-                                      SteadyTime last_election, const Situation& now) {
+                                      const Situation& now) {
     const bool may_start = !canaries.first_ordered || now.now - *canaries.first_ordered < kStart;
     if (const auto blind = brokers_without_canary(now.view); !blind.empty() && may_start) {
         return Blocker{
@@ -107,14 +117,19 @@ std::optional<Blocker> clients_object(Operation& operation, CanaryState& canarie
         learn_what_is_usual(operation, canaries, now);
         return blocker;
     }
-    // A stall that the last election has caused needs this long to show in the canaries.
-    const auto shows = std::min<std::chrono::milliseconds>(canaries.clients_may_wait * 2, kCalm);
-    const auto calm =
-        std::clamp<std::chrono::milliseconds>(canaries.longest_wait * 2, shows, kCalm);
-    if (now.now - last_election <= shows || now.now - canaries.clients_waited < calm) {
-        return Blocker{.code = "CLIENTS_REST", .message = "pausing to let clients recover"};
+    const auto calm = std::clamp<std::chrono::milliseconds>(canaries.longest_wait * 2,
+                                                            stall_shows(canaries), kCalm);
+    return now.now - canaries.clients_waited < calm ? std::optional(clients_rest()) : std::nullopt;
+}
+
+std::optional<Blocker> clients_object_to_stop(Operation& operation, CanaryState& canaries,
+                                              const LeaderState& leaders, const Situation& now) {
+    auto blocker = clients_object(operation, canaries, now);
+    if (!blocker && now.now - leaders.elected <= stall_shows(canaries) &&
+        !have_canaries_passed(leaders, now.view)) {
+        return clients_rest();
     }
-    return std::nullopt;
+    return blocker;
 }
 
 void tell_blind_spots(Operation& operation, const Situation& now) {

@@ -4,6 +4,7 @@
 #include <chrono>
 #include <optional>
 
+#include "coordinator/operations/leaders/leader_state.hpp"
 #include "coordinator/operations/step.hpp"
 
 namespace ballast::coordinator {
@@ -30,7 +31,11 @@ void note_waits(Operation& operation, const ClusterView& view);
 
 // Why the next batch does not begin yet for clients' sake; empty: it may.
 std::optional<Blocker> clients_object(Operation& operation, CanaryState& canaries,
-                                      SteadyTime last_election, const Situation& now);
+                                      const Situation& now);
+
+// As above, but it also waits until a stall from the last return of leaders would have shown.
+std::optional<Blocker> clients_object_to_stop(Operation& operation, CanaryState& canaries,
+                                              const LeaderState& leaders, const Situation& now);
 
 // Before the first batch: says of whose clients nothing is known.
 void tell_blind_spots(Operation& operation, const Situation& now);

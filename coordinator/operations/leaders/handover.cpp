@@ -151,6 +151,11 @@ bool is_idle(const HandoverState& handover, const PartitionTable& table, std::si
     return handover.idle_topics.contains(table.topics()[table.at(place).topic].name);
 }
 
+// With ZooKeeper, a reorder stalls clients as long as the stop itself does.
+bool hands_over_leaders(const ClusterView& view) {
+    return has_controllers(view) && !needs_zookeeper(view);
+}
+
 std::size_t handed_over_at_once(std::size_t partitions) {
     return std::max(kLeastAtOnce, partitions / kMostSteps);
 }

@@ -10,6 +10,8 @@
 
 namespace ballast::coordinator {
 
+bool hands_over_leaders(const ClusterView& view);
+
 // Takes the next step for the brokers whose turn it is. It returns true once every busy partition
 // has had one attempt. It never blocks a restart for long: the controlled shutdown moves what is
 // left.

@@ -37,6 +37,7 @@ struct LeaderState {
     SteadyTime moved{};         // when that was less than before
     SteadyTime excused{};       // when clients waited, so that none was asked to move
     SteadyTime elected{};       // the last order
+    SteadyTime served{};        // when its new leaders were seen to serve
     std::size_t elections = 0;  // the step that the return has reached
 };
 

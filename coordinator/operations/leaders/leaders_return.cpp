@@ -30,7 +30,7 @@ constexpr std::array<std::size_t, 6> kElectedAtOnce{10, 10, 20, 40, 80, 160};
 constexpr std::size_t kWarmStep = 2;
 constexpr std::size_t kIdleAtOnce = 250;
 constexpr std::chrono::minutes kIdleFor{10};  // After that, the traffic is unknown again.
-constexpr seconds kWarmUp{1};  // in which only the canary writes to a broker that is back
+constexpr seconds kWarmUp{1};  // At most so long, only the canary writes to a broker that is back.
 
 // Places of the partitions that the brokers in hand should lead, and do not.
 std::vector<std::size_t> leaders_away(const Operation& operation, const ClusterView& view) {
@@ -105,9 +105,13 @@ void elect(const std::vector<std::size_t>& away, LeaderState& leaders, const Sit
     if (now.now - leaders.handover.began > kIdleFor) {
         leaders.handover.idle_topics.clear();
     }
-    const bool is_warm = leaders.elections != 1 || now.now - leaders.elected >= kWarmUp;
-    if (controller == nullptr || std::max(kafka.taken, kafka.followed) <= leaders.elected ||
-        !is_warm) {
+    if (controller == nullptr || std::max(kafka.taken, kafka.followed) <= leaders.elected) {
+        return;
+    }
+    if (leaders.elections == 1 && now.now - leaders.elected < kWarmUp &&
+        !have_canaries_passed(leaders, now.view)) {
+        step.waits.push_back({.code = "CANARY_FIRST",
+                              .message = "waiting for the canary to write to the new leader"});
         return;
     }
     leaders.elected = now.now;
@@ -119,6 +123,21 @@ void elect(const std::vector<std::size_t>& away, LeaderState& leaders, const Sit
 }
 
 }  // namespace
+
+void skip_warm_up(LeaderState& leaders) {
+    leaders.elections = std::max(leaders.elections, kWarmStep);
+}
+
+bool have_canaries_passed(const LeaderState& leaders, const ClusterView& view) {
+    // A canary writes this often, so such a record was written after the election.
+    constexpr std::chrono::milliseconds kCanaryPeriod{200};
+    return leaders.served >= leaders.elected &&
+           std::ranges::all_of(view.nodes, [&](const NodeView& node) {
+               return node.role != Role::kafka ||
+                      (node.heard && node.clients_wait &&
+                       *node.heard - *node.clients_wait > leaders.served + kCanaryPeriod);
+           });
+}
 
 LeadersReturn return_leaders(std::vector<std::size_t> away, LeaderState& leaders,
                              std::chrono::milliseconds clients_may_wait, const Situation& now,
@@ -135,7 +154,7 @@ LeadersReturn return_leaders(std::vector<std::size_t> away, LeaderState& leaders
     }
     // A broker that has taken this many at once needs neither a warm-up nor smaller steps.
     if (before >= away.size() + kElectedAtOnce[kWarmStep]) {
-        leaders.elections = std::max(leaders.elections, kWarmStep);
+        skip_warm_up(leaders);
     }
     // Each move costs clients a moment: not while they still wait because of the last one.
     auto blocker = clients_waiting(now.view, clients_may_wait);

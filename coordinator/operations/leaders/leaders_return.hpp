@@ -13,6 +13,12 @@ namespace ballast::coordinator {
 
 enum class LeadersReturn : std::uint8_t { done, under_way, given_up };
 
+// For brokers that have not just restarted.
+void skip_warm_up(LeaderState& leaders);
+
+// Whether each broker's canary has had a record acknowledged that it wrote after the last election.
+bool have_canaries_passed(const LeaderState& leaders, const ClusterView& view);
+
 // Orders the next of these partitions' preferred leaders back, as few at a time as clients do not
 // notice; says in `step` how many are missing. Given up are those that do not come for a minute.
 // No leader returns to a drained broker.

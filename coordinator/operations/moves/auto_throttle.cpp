@@ -22,6 +22,7 @@ void AutoThrottle::sample(std::chrono::milliseconds wait) {
 }
 
 void AutoThrottle::slow_down(double latency) {
+    calm_intervals_ = 0;
     if (cuts_ < kPercentLeft.size()) {
         rate_ = uncut_rate_ / 100 * kPercentLeft.at(cuts_++);
         return;
@@ -33,7 +34,7 @@ void AutoThrottle::slow_down(double latency) {
 }
 
 void AutoThrottle::speed_up(bool is_used) {
-    if (std::exchange(cuts_, 0) == 0) {
+    if (cuts_ == 0) {
         times_helped_ = 0;
         // A throttle far above the actual rate would take many cuts to protect clients again.
         const auto raised = rate_ + rate_ / 100 * growth_percent_;
@@ -41,6 +42,10 @@ void AutoThrottle::speed_up(bool is_used) {
         growth_percent_ = std::min<std::int64_t>(2 * growth_percent_, 50);
         return;
     }
+    if (++calm_intervals_ <= times_helped_) {
+        return;
+    }
+    cuts_ = 0;
     helpful_rate_ = times_helped_ == 0 ? rate_ : std::max(helpful_rate_, rate_);
     rate_ = uncut_rate_;
     if (++times_helped_ == 3) {
@@ -55,8 +60,13 @@ void AutoThrottle::adjust(std::int64_t copied, std::int64_t written) {
     constexpr std::int64_t kHighest = 10'240 * kMebi;
     constexpr int kRestLasts = 24;
     const auto latency = std::exchange(sum_, 0) / std::max(std::exchange(samples_, 0), 1);
-    if (std::exchange(measures_rest_, false)) {
-        rest_ = latency < kNoticed / 2 ? latency : std::min((rest_ + latency) / 2, kHighestRest);
+    if (rest_tries_ > 0) {
+        const bool is_calm = latency < kNoticed / 2;
+        if (is_calm && --rest_tries_ > 0) {
+            return;  // A periodic stall may lie in the next interval.
+        }
+        rest_tries_ = 0;
+        rest_ = is_calm ? latency : std::min((rest_ + latency) / 2, kHighestRest);
         rate_ = uncut_rate_;
     } else if (latency > 1.7 * rest_ + kNoticed) {
         slow_down(latency);
@@ -71,7 +81,7 @@ void AutoThrottle::adjust(std::int64_t copied, std::int64_t written) {
     // Otherwise a cause that has ended would go on excusing the latency that the copies cause.
     if (++rest_age_ >= kRestLasts && cuts_ == 0 && rest_ > kNoticed / 2) {
         rest_age_ = 0;
-        measures_rest_ = true;
+        rest_tries_ = 3;
         rate_ = uncut_rate_ / 100 * kPercentLeft.back();
     }
     rate_ = bounded(rate_);

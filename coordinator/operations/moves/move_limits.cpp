@@ -6,6 +6,7 @@
 #include <cmath>
 #include <map>
 #include <set>
+#include <utility>
 #include <variant>
 
 #include "common/base/units.hpp"
@@ -127,12 +128,29 @@ std::size_t throttles_under_way(const ThrottleState& throttle, const Situation& 
     return now.now < throttle.may_arrive_until ? throttle.unanswered : 0;
 }
 
-bool may_order(ThrottleState& throttle, const Situation& now) {
-    if (now.now - throttle.ordered < kOrderedAgain) {
+bool may_order(const ThrottleState& throttle, const Situation& now) {
+    return throttle.unconfirmed == 0 || now.now - throttle.ordered >= kOrderedAgain;
+}
+
+// A throttle would let such a plan through within a second. The brokers' measurements count, once
+// there are any, and a partition that they have not measured may be large.
+bool is_tiny(const Moves& moves, const MoveState& moving) {
+    if (moves.on_disks || !moves.limited_brokers.empty()) {
         return false;
     }
-    throttle.ordered = now.now;
-    return true;
+    auto left =
+        moves.limit > 0 ? std::min(moves.limit, AutoThrottle::kFirst) : AutoThrottle::kFirst;
+    for (std::size_t i = 0; i < moves.all->size(); ++i) {
+        const auto& move = (*moves.all)[i];
+        const auto copies =
+            moves.back ? copies_made(move.to, move.from) : copies_made(move.from, move.to);
+        const auto size = i < moving.sizes.size() ? moving.sizes[i] : MoveState::Size();
+        if (copies > 0 && size.broker < 0 && moving.throttle.has_asked_for_sizes) {
+            return false;
+        }
+        left -= copies * std::max(move.bytes, size.bytes);
+    }
+    return left > moving.inbound;
 }
 
 // If no move is listed, the lists of all topics are removed. Empty if no broker serves.
@@ -210,6 +228,10 @@ bool keep_limits(Operation& operation, MoveState& moving, const Situation& now, 
     if (!moves_bytes(operation)) {
         return true;
     }
+    moving.throttle.is_needed = !is_tiny(operation.moves, moving);
+    if (!moving.throttle.is_needed) {
+        return std::exchange(moving.throttle.has_asked_for_sizes, true);
+    }
     const auto brokers = brokers_of(operation);
     operation.moves.limited_brokers = brokers;
     adjust(operation, moving, step.moved, now);
@@ -240,8 +262,10 @@ bool keep_limits(Operation& operation, MoveState& moving, const Situation& now, 
         for (const auto* const node : without) {
             step.orders.push_back(limit_of(operation.moves, *node, rate_of(node->id)));
         }
+        moving.throttle.ordered = now.now;
+        moving.throttle.unconfirmed = step.orders.size() - earlier;
         moving.throttle.unanswered =
-            throttles_under_way(moving.throttle, now) + step.orders.size() - earlier;
+            throttles_under_way(moving.throttle, now) + moving.throttle.unconfirmed;
         moving.throttle.may_arrive_until = now.now + kOrderObeyed;
     }
     // A new rate need not have reached all.
@@ -273,12 +297,15 @@ bool lift_limits(Operation& operation, ThrottleState& throttle, const Situation&
     tell_throttle_problem(throttle, step);
     // A delayed request would set its throttle again after the ledger has forgotten it.
     if (throttles_under_way(throttle, now) == 0 && may_order(throttle, now)) {
+        const auto earlier = step.orders.size();
         if (moves.limited_topics) {
             order_topics(moves, now.view, {}, step);
         }
         for (const auto* const node : with) {
             step.orders.push_back(limit_of(operation.moves, *node, 0));
         }
+        throttle.ordered = now.now;
+        throttle.unconfirmed = step.orders.size() - earlier;
     }
     return false;
 }

@@ -15,6 +15,8 @@ void end_throttle_request(ThrottleState& throttle, bool sets, const Result<Order
     }
     if (!answer) {
         throttle.problem = answer.error().message;
+    } else if (throttle.unconfirmed > 0) {
+        --throttle.unconfirmed;
     }
 }
 

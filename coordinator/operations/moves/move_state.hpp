@@ -25,6 +25,8 @@ struct ThrottleState {
     enum class Topics : std::uint8_t { not_known, limited, free };
 
     // What Kafka should have.
+    bool is_needed = true;
+    bool has_asked_for_sizes = false;
     std::map<std::int32_t, AutoThrottle> automatic;  // by broker
     // Each broker's part in the running copies, as a sender or as a receiver.
     std::map<std::int32_t, double> shares;
@@ -39,7 +41,8 @@ struct ThrottleState {
 
     // The requests between the two.
     SteadyTime ordered{};
-    std::size_t unanswered = 0;  // These set a throttle, and may arrive until then:
+    std::size_t unconfirmed = 0;  // So many of the last orders have not succeeded.
+    std::size_t unanswered = 0;   // These set a throttle, and may arrive until then:
     SteadyTime may_arrive_until{};
     std::string problem;  // why the last one failed
 };

@@ -17,6 +17,12 @@ constexpr std::int64_t kSmallPartition = 1 << 20;
 // The limit for small partitions doubles while it is used up and clients are calm.
 class SmallWindow {
   public:
+    // ZooKeeper's controller creates replicas far more slowly.
+    void begin(bool is_kraft) {
+        if (size_ == 0) {
+            size_ = is_kraft ? 400 : 100;
+        }
+    }
     std::size_t size() const { return size_; }
     // So many small partitions may lose their old replicas in one step.
     std::size_t removals() const { return clients_wait_ ? 5 : 40; }
@@ -40,7 +46,7 @@ class SmallWindow {
     }
 
   private:
-    std::size_t size_ = 100;
+    std::size_t size_ = 0;
     bool was_full_ = false;
     bool clients_wait_ = false;
     SteadyTime calm_since_;

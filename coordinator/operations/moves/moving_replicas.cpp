@@ -211,6 +211,7 @@ bool remove_old_replicas(const Moves& moves, const MoveSurvey& survey, const Ope
                          MoveState& moving, const Situation& now, Step& step) {
     std::vector<PartitionMove> due;
     auto small_left = small_removals_allowed(moves, survey, open, moving, now);
+    const bool may_remove_small = small_left > 0;
     moving.removes_small = false;
     bool awaits_reading = false;
     for (const auto i : open.running) {
@@ -227,7 +228,7 @@ bool remove_old_replicas(const Moves& moves, const MoveSurvey& survey, const Ope
             continue;
         }
         if (is_small(moves, moving, i)) {
-            moving.removes_small = true;
+            moving.removes_small = may_remove_small;
             if (small_left == 0) {
                 continue;
             }
@@ -293,7 +294,8 @@ std::set<std::string> begin_next(const Moves& moves, const MoveSurvey& survey,
         if (chosen >= moving.request.most() || is_full || (small && moving.removes_small)) {
             continue;
         }
-        if (!takers.empty() && !moving.throttle.throttled.contains(i)) {
+        if (!takers.empty() && moving.throttle.is_needed &&
+            !moving.throttle.throttled.contains(i)) {
             if (std::ranges::binary_search(moving.throttle.to_throttle, i)) {
                 moving.throttle.topics =
                     ThrottleState::Topics::not_known;  // the lists are written again
@@ -412,6 +414,7 @@ bool follow_moves(Operation& operation, const MoveParts& parts, const Situation&
         return false;
     }
     moving.request.begin(has_controllers(now.view));
+    moving.window.begin(has_controllers(now.view));
     const MoveSurvey survey(moves, now.view);
     count_progress(moves, survey, moving, step.moved);
     sum_up_moves(moves, moving, now.now, step);
@@ -428,6 +431,7 @@ bool follow_moves(Operation& operation, const MoveParts& parts, const Situation&
                       is_out_of_time(moving, now.now);
     }
     if (is_finished) {
+        skip_warm_up(parts.leaders);
         if (waits == 0 && !moving.abandoned &&
             return_leaders(survey.led_by_others(), parts.leaders, parts.clients_may_wait, now,
                            step) == LeadersReturn::under_way) {

@@ -9,6 +9,7 @@
 #include "coordinator/operations/clients/canaries.hpp"
 #include "coordinator/operations/clients/client_check.hpp"
 #include "coordinator/operations/kinds.hpp"
+#include "coordinator/operations/leaders/handover.hpp"
 #include "coordinator/operations/restarts/repair_starts.hpp"
 #include "coordinator/plan/changes/controller_switch.hpp"
 #include "coordinator/plan/evidence.hpp"
@@ -32,6 +33,12 @@ RollPlan plan_rest(const Operation& operation, const ClusterView& view, RollRole
         }
     }
     return options.nodes.empty() ? RollPlan{} : plan_roll(view, options);
+}
+
+bool are_only_brokers_left(const Operation& operation) {
+    return std::ranges::none_of(operation.nodes, [](const OperationNode& node) {
+        return node.turn == Turn::waiting && node.role != Role::kafka;
+    });
 }
 
 // What another document does to brokers is seen at one of them.
@@ -111,7 +118,16 @@ std::optional<Batch> next_restarts(Operation& operation, const RestartParts& par
     }
     if (!blocker) {
         // The calm between two batches passes during the watch.
-        blocker = clients_object(operation, parts.canaries, parts.leaders.elected, now);
+        blocker = clients_object(operation, parts.canaries, now);
+        // A handover stops nothing, so it runs while the last return of leaders is still judged.
+        parts.restarts.awaits_canaries = false;
+        if (!blocker) {
+            blocker = clients_object_to_stop(operation, parts.canaries, parts.leaders, now);
+            if (blocker && hands_over_leaders(now.view) && are_only_brokers_left(operation)) {
+                parts.restarts.awaits_canaries = true;
+                blocker.reset();
+            }
+        }
         if (waits_for_clients(operation, parts.clients, now, step)) {
             return std::nullopt;
         }

@@ -39,7 +39,7 @@ class Follower {
         : operation_(operation),
           restarts_(parts.restarts),
           leaders_(parts.leaders),
-          clients_may_wait_(parts.canaries.clients_may_wait),
+          canaries_(parts.canaries),
           quiet_from_(parts.quiet_from),
           now_(now),
           step_(step) {}
@@ -61,7 +61,7 @@ class Follower {
             leaders_.away = 0;  // nobody asks them to return meanwhile
             return false;
         }
-        if (!leaders_are_back(operation_, leaders_, clients_may_wait_, now_, step_)) {
+        if (!leaders_are_back(operation_, leaders_, canaries_.clients_may_wait, now_, step_)) {
             return false;
         }
         for (std::size_t i = 0; i < operation_.nodes.size(); ++i) {
@@ -77,7 +77,7 @@ class Follower {
     Operation& operation_;
     RestartState& restarts_;
     LeaderState& leaders_;
-    std::chrono::milliseconds clients_may_wait_;
+    CanaryState& canaries_;
     SteadyTime quiet_from_;
     const Situation& now_;
     Step& step_;
@@ -278,10 +278,9 @@ class Follower {
                 watch.refusal = may.blockers.front().message;
                 return take_back(node, watch);
             }
-            // With ZooKeeper, a reorder stalls clients as long as the stop itself does.
-            if (node.role == Role::kafka && has_controllers(now_.view) &&
-                !needs_zookeeper(now_.view) &&
-                !hand_over_leaders(operation_, leaders_, now_, step_)) {
+            if ((node.role == Role::kafka && hands_over_leaders(now_.view) &&
+                 !hand_over_leaders(operation_, leaders_, now_, step_)) ||
+                waits_for_canaries()) {
                 watch.moved = now_.now;
                 return NodePhase::stopping;
             }
@@ -291,6 +290,17 @@ class Follower {
         wait("STOPPING", node, fmt::format("{} is being stopped", node.name));
         give_up(node, watch, fmt::format("it is still {}", seen.state));
         return NodePhase::stopping;
+    }
+
+    bool waits_for_canaries() {
+        auto blocker = restarts_.awaits_canaries
+                           ? clients_object_to_stop(operation_, canaries_, leaders_, now_)
+                           : std::nullopt;
+        restarts_.awaits_canaries = blocker.has_value();
+        if (blocker) {
+            step_.waits.push_back(*std::move(blocker));
+        }
+        return restarts_.awaits_canaries;
     }
 
     // Why a node whose turn has come, and that has not obeyed yet, goes on running all the same.

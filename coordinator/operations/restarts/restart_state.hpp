@@ -40,6 +40,7 @@ using NodesInHand = std::map<std::string, NodeInHand, std::less<>>;
 
 struct RestartState {
     NodesInHand nodes;
+    bool awaits_canaries = false;  // The batch may hand its leaders over, but must not stop yet.
     // Agents that disobey one order after the other: since when, and the last one.
     std::map<std::string, std::pair<SteadyTime, SteadyTime>, std::less<>> disobeying;
     // All nodes that are left could not start again, as their agents tell; since then.

@@ -1,13 +1,23 @@
 #include "coordinator/operations/runner/give_order.hpp"
 
+#include <utility>
 #include <variant>
 
+#include "coordinator/agents/concurrent_calls.hpp"
 #include "coordinator/operations/runner/quorum_orders.hpp"
-#include "coordinator/operations/runner/send_order.hpp"
 
 namespace ballast::coordinator {
 
 namespace net = boost::asio;
+
+namespace {
+
+bool concerns_only_its_node(const Order& order) {
+    return std::holds_alternative<ClaimOrder>(order) ||
+           std::holds_alternative<CanaryOrder>(order) ||
+           std::holds_alternative<OfferOrder>(order) ||
+           std::holds_alternative<BrokerThrottleOrder>(order);
+}
 
 net::awaitable<Result<OrderState>> give_order(const RunnerParts& parts, const RunnerTimes& times,
                                               agent_api::Agent& agent, const Order& order,
@@ -36,6 +46,46 @@ net::awaitable<Result<OrderState>> give_order(const RunnerParts& parts, const Ru
                              std::holds_alternative<TopicThrottleOrder>(order);
     co_return co_await send_order(agent, order, epoch, decided,
                                   is_throttle ? times.throttle : times.answer);
+}
+
+net::awaitable<void> give_and_note(const RunnerParts& parts, const RunnerTimes& times,
+                                   const Order& order, std::uint64_t epoch, WallTime decided,
+                                   GivenOrders& given) {
+    auto* const agent = parts.agent(node_of(order));
+    if (agent == nullptr) {
+        co_return;
+    }
+    const auto sent = parts.clock.steady();
+    Result<OrderState> state = OrderState::done;
+    if (const auto* const election = std::get_if<ElectionOrder>(&order); election == nullptr) {
+        state = co_await give_order(parts, times, *agent, order, epoch, decided);
+    } else if (auto elected = co_await send_election(*agent, *election, times.answer)) {
+        given.elected.merge(*elected);
+    } else {
+        state = std::unexpected(elected.error());
+    }
+    given.answers.push_back(
+        {.order = order,
+         .state = std::move(state),
+         .took = std::chrono::ceil<std::chrono::milliseconds>(parts.clock.steady() - sent)});
+}
+
+}  // namespace
+
+net::awaitable<GivenOrders> give_orders(const RunnerParts& parts, const RunnerTimes& times,
+                                        std::vector<Order> orders, std::uint64_t epoch,
+                                        WallTime decided) {
+    constexpr std::size_t kMostAtOnce = 32;
+    GivenOrders given;
+    std::vector<net::awaitable<void>> calls;
+    for (std::size_t i = 0; i < orders.size(); ++i) {
+        calls.push_back(give_and_note(parts, times, orders[i], epoch, decided, given));
+        if (i + 1 == orders.size() || orders[i + 1].index() != orders[i].index() ||
+            !concerns_only_its_node(orders[i]) || calls.size() == kMostAtOnce) {
+            co_await run_concurrently(std::exchange(calls, {}));
+        }
+    }
+    co_return given;
 }
 
 }  // namespace ballast::coordinator

@@ -91,7 +91,7 @@ boost::asio::awaitable<void> await_new_leaders(BrokerQuestions brokers, Step::As
             if (!offsets || std::ranges::none_of(*offsets, is_pending)) {
                 break;
             }
-            co_await async_pause(std::chrono::milliseconds{100});
+            co_await async_pause(std::chrono::milliseconds{20});
         }
     }
 }

@@ -11,22 +11,20 @@
 #include <optional>
 #include <set>
 #include <utility>
-#include <variant>
 
 #include "common/net/blocking.hpp"
 #include "common/net/pause.hpp"
+#include "common/net/wakeup.hpp"
 #include "coordinator/operations/advance.hpp"
 #include "coordinator/operations/journal/outdated.hpp"
-#include "coordinator/operations/moves/move_limits.hpp"
-#include "coordinator/operations/moves/move_measures.hpp"
 #include "coordinator/operations/restarts/next_document.hpp"
 #include "coordinator/operations/runner/aftercare.hpp"
 #include "coordinator/operations/runner/drain_keeper.hpp"
 #include "coordinator/operations/runner/give_order.hpp"
 #include "coordinator/operations/runner/move_questions.hpp"
+#include "coordinator/operations/runner/move_readings.hpp"
 #include "coordinator/operations/runner/quorum_orders.hpp"
-#include "coordinator/operations/runner/send_order.hpp"
-#include "coordinator/operations/stalls.hpp"
+#include "coordinator/operations/wait_times.hpp"
 
 namespace ballast::coordinator {
 
@@ -62,14 +60,17 @@ struct OperationRunner::State {
     RuntimeState runtime;
     Step step;
     std::pair<std::string, OperationState> stepped;  // the operation of that step, and its state
-    ElectedPartitions elected;                       // by the last step
-    bool has_waited = false;  // whether this turn has already waited for the brokers' answers
+    std::string timed;                               // the operation of `wait_times`
+    WaitTimes wait_times;
+    SteadyTime last_news{};  // an answer, a change of the journal, or of a node's state
+    Wakeup news;
+    Wakeup change_ended;
+    MoveReadings readings{parts, times, book};
     Aftercare aftercare{parts, book,
                         [this](Operation changed) { return keep(std::move(changed)); }};
     std::string inventory_of;       // the operation before which one was kept last
-    SteadyTime measured_again{};    // not before
-    SteadyTime searched_again{};    // likewise
-    SteadyTime introduced_again{};  // likewise
+    SteadyTime introduced_again{};  // not before
+    bool has_tried_claim = false;
     std::uint64_t last_epoch;
     std::uint64_t epoch = 0;       // 0: none was needed yet
     std::set<std::string> unkept;  // operations that the journal has not as the book has them
@@ -85,6 +86,11 @@ struct OperationRunner::State {
     // For an operation whose latest step is not stored yet, this has its documents before that
     // step. The cluster configuration still matches those, so they tell whether it is outdated.
     std::map<std::string, NewDocument> stored_documents;
+
+    void note_news() {
+        last_news = parts.clock.steady();
+        news.notify();
+    }
 
     // Else the cluster had one of before again.
     bool is_last_change(const Operation& operation) const {
@@ -113,6 +119,7 @@ struct OperationRunner::State {
         if (done) {
             unkept.erase(id);
             stored_documents.erase(id);
+            note_news();
         } else {
             if (unkept.empty()) {
                 parts.log("no operation can start because the journal cannot be written: " +
@@ -161,11 +168,14 @@ struct OperationRunner::State {
     // One change at a time, and no step until the journal has it; also when its sender is gone.
     net::awaitable<std::shared_ptr<void>> begin_change() {
         while (changing) {
-            co_await async_pause(times.step);
+            co_await change_ended.pause(times.step);
         }
         co_await net::this_coro::reset_cancellation_state(net::disable_cancellation());
         changing = true;
-        co_return std::shared_ptr<void>(nullptr, [this](void*) { changing = false; });
+        co_return std::shared_ptr<void>(nullptr, [this](void*) {
+            changing = false;
+            change_ended.notify();
+        });
     }
 
     // Looks again and again until that is known, or `most` has passed.
@@ -197,6 +207,9 @@ struct OperationRunner::State {
         const bool follows =
             std::exchange(stepped, {id, state}) == std::pair(id, state) && followed && parts.follow;
         co_await (follows ? parts.follow(*followed) : parts.catch_up());
+        if (changing) {
+            co_await change_ended.pause(times.step);
+        }
         auto* const operation = book.worker();
         if (changing || operation == nullptr || operation->id != id ||
             (follows && operation->state != state) ||
@@ -209,6 +222,7 @@ struct OperationRunner::State {
         auto next = advance(
             *operation, runtime,
             {.view = parts.view(), .epoch = epoch, .now = parts.clock.steady(), .wall = decided});
+        wait_times.note_step(next, parts.clock.steady());
         tell(*operation, before.history);
         // Nothing leaves before the journal says why.
         if (unkept.contains(id) || *operation != before) {
@@ -222,69 +236,46 @@ struct OperationRunner::State {
                 co_return;
             }
         }
-        const auto orders = next.orders;
         step = std::move(next);
-        for (const auto& order : orders) {
-            auto* const agent = parts.agent(node_of(order));
-            if (agent != nullptr) {
-                const auto sent = parts.clock.steady();
-                const auto answer = co_await give(*agent, order, decided);
-                const auto took =
-                    std::chrono::ceil<std::chrono::milliseconds>(parts.clock.steady() - sent);
-                note_answer(runtime, order, answer, took);
-                has_waited =
-                    has_waited || (std::holds_alternative<MoveOrder>(order) && took > times.step);
-            }
-        }
+        co_await carry_out(decided);
     }
 
-    BrokerQuestions brokers() const {
-        return {.agent = parts.agent, .view = parts.view, .limit = times.answer};
+    // Gives the orders of the step, and asks what it wants to know.
+    net::awaitable<void> carry_out(WallTime decided) {
+        const bool does_more = does_more_than_wait(step);
+        auto given = co_await give_orders(parts, times, step.orders, epoch, decided);
+        for (const auto& [order, answer, took] : given.answers) {
+            note_answer(runtime, order, answer, took);
+        }
+        const BrokerQuestions brokers{parts.agent, parts.view, times.answer};
+        if (const auto asked = std::exchange(step.traffic_wanted, {}); !asked.empty()) {
+            const auto busy = co_await read_traffic(brokers, asked);
+            note_traffic(runtime.leaders.handover, parts.view(), asked, busy);
+        }
+        const bool has_elected = !given.elected.empty();
+        co_await await_new_leaders(brokers, step.elected, std::move(given.elected));
+        if (has_elected && runtime.leaders.served < runtime.leaders.elected) {
+            runtime.leaders.served = parts.clock.steady();
+        }
+        const auto succeeded = [](const auto& answer) { return answer.state.has_value(); };
+        if (does_more && std::ranges::all_of(given.answers, succeeded)) {
+            last_news = parts.clock.steady();
+        }
+        wait_times.note_answers(parts.clock.steady());
     }
 
-    net::awaitable<void> measure_moves(std::string id) {
-        constexpr std::chrono::seconds kAgain{3};
-        if (step.copying.empty()) {
-            runtime.moving.copied.clear();
+    // The orders of an earlier coordinator then expire before an operation has to wait for that.
+    net::awaitable<void> claim_in_advance() {
+        if (epoch == 0 && is_next_in_charge(parts.view(), last_epoch) && unkept.empty() &&
+            !std::exchange(has_tried_claim, true)) {
+            (void)co_await take_charge();  // The first operation tries again.
         }
-        if (step.written.empty() || parts.clock.steady() < measured_again) {
-            co_return;
+        const Situation now{parts.view(), epoch, parts.clock.steady(), parts.clock.wall()};
+        if (epoch != 0 && now.now < runtime.claims.quiet_from) {
+            Step claims;
+            claim_agents(runtime.claims, now, claims);
+            co_await give_orders(parts, times, claims.orders, epoch, now.wall);
         }
-        Measures measures;
-        measures.copying = co_await read_disks(brokers(), step.copying);
-        measures.taken = parts.clock.steady();
-        measures.written = co_await read_disks(brokers(), step.written);
-        measured_again = parts.clock.steady() + kAgain;
-        if (const auto* const operation = std::as_const(book).find(id)) {
-            note_measures(runtime.moving, operation->moves, std::move(measures));
-        }
-    }
-
-    net::awaitable<void> search_logs(std::string id) {
-        constexpr std::chrono::seconds kAgain{10};
-        const auto* const operation = std::as_const(book).find(id);
-        const auto now = parts.clock.steady();
-        if (operation == nullptr || now < searched_again ||
-            now - runtime.progress.last < kLookForFailures) {
-            co_return;
-        }
-        const auto age =
-            std::chrono::ceil<std::chrono::seconds>(parts.clock.wall() - operation->created);
-        const auto& copying = operation->moves.on_disks ? step.written : step.copying;
-        auto failures = co_await read_replica_failures(brokers(), copying, age);
-        if (!failures.empty()) {  // they are kept until there is progress
-            runtime.moving.failures = std::move(failures);
-        }
-        searched_again = parts.clock.steady() + kAgain;
-    }
-
-    net::awaitable<Result<OrderState>> give(agent_api::Agent& agent, const Order& order,
-                                            WallTime decided) {
-        if (const auto* const election = std::get_if<ElectionOrder>(&order)) {
-            CO_TRY(elected, co_await send_election(agent, *election, times.answer));
-            co_return OrderState::done;
-        }
-        co_return co_await give_order(parts, times, agent, order, epoch, decided);
     }
 
     // What its history has since it was as `known`.
@@ -309,7 +300,9 @@ struct OperationRunner::State {
             if (operation == nullptr || operation->state != OperationState::halted) {
                 step = {};  // else a person wants to see how far its nodes are
             }
+            timed.clear();
             co_await keep_the_rest();
+            co_await claim_in_advance();
             if (std::as_const(book).worker() == nullptr) {
                 co_await aftercare.tend_leaders(epoch);
                 co_await aftercare.lift_limits_left(epoch);
@@ -319,6 +312,9 @@ struct OperationRunner::State {
         }
         const auto id = operation->id;
         const auto state = operation->state;
+        if (std::exchange(timed, id) != id) {
+            wait_times = WaitTimes(parts.clock.steady());
+        }
         const bool needs_inventory = inventory_of != id && is_untouched(*operation);
         if (epoch == 0) {
             if (const auto charged = co_await take_charge(); !charged) {
@@ -335,15 +331,12 @@ struct OperationRunner::State {
         if (!unkept.contains(id)) {
             co_await keep_the_rest();
         }
-        if (const auto asked = std::exchange(step.traffic_wanted, {}); !asked.empty()) {
-            const auto busy = co_await read_traffic(brokers(), asked);
-            note_traffic(runtime.leaders.handover, parts.view(), asked, busy);
-            has_waited = true;
+        co_await readings.measure(id, step, runtime.moving);
+        co_await readings.search_logs(id, step, runtime.moving, runtime.progress.last);
+        if (const auto* const after = std::as_const(book).find(id);
+            after != nullptr && is_over(after->state)) {
+            parts.log(fmt::format("{}: time by reason: {}", id, wait_times.summary()));
         }
-        has_waited = has_waited || !elected.empty();
-        co_await await_new_leaders(brokers(), step.elected, std::exchange(elected, {}));
-        co_await measure_moves(id);
-        co_await search_logs(id);
     }
 
     net::awaitable<void> copy_drains() {
@@ -355,7 +348,9 @@ struct OperationRunner::State {
 
     net::awaitable<void> run() {
         while (!stopped) {
-            const auto began = parts.clock.steady();
+            if (changing) {
+                co_await change_ended.pause(times.step);
+            }
             co_await drains.step(epoch);
             const auto* const worker = std::as_const(book).worker();
             const auto kind = worker == nullptr ? OperationKind::roll : worker->work.kind;
@@ -365,11 +360,10 @@ struct OperationRunner::State {
             } else if (!changing) {
                 co_await take_turn();
             }
-            // While leaders or replicas move, the time of a turn counts towards the pause after it.
-            const auto spent = std::chrono::floor<std::chrono::milliseconds>(
-                std::exchange(has_waited, false) ? parts.clock.steady() - began
-                                                 : SteadyTime::duration{});
-            co_await async_pause(times.step - std::min(spent, times.step));
+            // The next step follows news at once, and the pause grows while nothing happens.
+            const SteadyTime::duration most = times.step;
+            co_await news.pause(
+                std::clamp((parts.clock.steady() - last_news) / 2, most / 50, most));
         }
     }
 };
@@ -466,6 +460,17 @@ net::awaitable<Result<bool>> OperationRunner::change(std::string id,
     std::vector<Operation> before{*operation};
     edit(*operation);
     co_return co_await state->keep_changes(std::move(before));
+}
+
+void OperationRunner::wake() {
+    if (std::as_const(state_->book).active() != nullptr) {
+        state_->note_news();
+    }
+}
+
+net::awaitable<void> OperationRunner::await_news(SteadyTime::duration most) {
+    const auto state = state_;
+    co_await state->news.pause(most);
 }
 
 const OperationBook& OperationRunner::book() const {

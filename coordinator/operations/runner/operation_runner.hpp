@@ -49,7 +49,7 @@ struct RunnerParts {
 };
 
 struct RunnerTimes {
-    std::chrono::milliseconds step{250};     // between two steps
+    std::chrono::milliseconds step{250};     // between two steps, at most
     std::chrono::milliseconds answer{2000};  // of an agent, at most
     // A change of a throttle waits for the controller, which is busiest during a reassignment.
     std::chrono::milliseconds throttle{10'000};
@@ -84,6 +84,11 @@ class OperationRunner {
     // then it is durable. Errors: not_found; io, and the change is undone.
     boost::asio::awaitable<Result<bool>> change(std::string id,
                                                 std::function<void(Operation&)> edit);
+
+    // Says that the view has changed, so that the next step is due.
+    void wake();
+    // Pauses until that call or the next change of the journal.
+    boost::asio::awaitable<void> await_news(SteadyTime::duration most);
 
     const OperationBook& book() const;
     // All that a coordinator elsewhere needs to go on.

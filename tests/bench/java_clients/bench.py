@@ -10,6 +10,7 @@ from typing import Any, NamedTuple
 
 import clusters
 import report
+import time_split
 from felt import TOPIC, Cluster, busy_percent, cpu_ticks, wait_for, wait_until_quiet
 
 HERE = pathlib.Path(__file__).parent
@@ -117,6 +118,7 @@ def measure(cluster: Cluster, clients: Clients, method: str, rest_seconds: int) 
     began, busy = time.time(), busy_percent(ticks)
     for words in METHODS[method]:
         cluster.ballast(*words)
+    command_seconds = time.time() - began
     wait_for("the health is OK", TIMEOUT_SECONDS, lambda: is_healthy(cluster))
     seconds = time.time() - began
     # The first roll adds one canary partition to each broker.
@@ -136,7 +138,13 @@ def measure(cluster: Cluster, clients: Clients, method: str, rest_seconds: int) 
         + ", ".join(f"{client} {during[client]:.2f} s ({rest[client]:.2f} s at rest)" for client in CLIENTS),
         flush=True,
     )
-    return during | {"time": seconds, "until_balanced": until_balanced, "rest": rest, "busy_percent": busy}
+    return during | {
+        "time": seconds,
+        "until_balanced": until_balanced,
+        "rest": rest,
+        "busy_percent": busy,
+        "split": time_split.split_of(cluster.events_since(began), began, command_seconds),
+    }
 
 
 def finish(runs: dict[str, list[Run]]) -> None:
@@ -161,6 +169,7 @@ def finish(runs: dict[str, list[Run]]) -> None:
         shown[key] = report.figures({method: [run[key] for run in done] for method, done in runs.items()})
         report.print_table(title, shown[key])
         ratios[key] = shown[key]["ballast"]["median"] / shown[key]["baseline"]["median"]
+    ratios["share"] = time_split.own_share("roll", [run["split"] for run in runs["ballast"]])
     goals = {
         key: goal for key, goal in json.loads((HERE / "goals.json").read_text()).items() if key in ratios
     }

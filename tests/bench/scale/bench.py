@@ -1,125 +1,100 @@
-"""Replicas on their way from three brokers to six, and to four: what clients feel of it by how fast it may go, and how many
-bytes move beside what `kafka-reassign-partitions --generate` would."""
+"""Moves replicas from three brokers to six, with Ballast and with Kafka's tool at the same throttle."""
+
 import argparse
 import json
 import pathlib
-import subprocess
+from typing import Any
 
-import clusters
 import report
-from felt import Cluster, TOPIC, measure_once, show
+import time_split
+from felt import TOPIC, Cluster, measure_once, show
+from kafka_tools import move_with_tool, run_tool
 
-DOCUMENT = """apiVersion: ballast/v1
-name: bench
-kafka: {replicas: 3}
-zookeeper: {replicas: 1}
-"""
-BASELINE = "a6df61fe"  # This is 0.2.0.
+DOCUMENT = "apiVersion: ballast/v1\nname: bench\nkafka: {{version: {}, replicas: 3}}\n"
 FULL = "full"
 PARTITIONS = {TOPIC: 12, FULL: 288}
-RECORD = 10_000
-NEW = ["kafka-3", "kafka-4", "kafka-5"]
-FEWER = "six to four"
-LIMITS = {"auto": "auto", "20 MB/s": "20MB/s", "none": "10GB/s"}
+RECORD_BYTES = 10_000
+UNTHROTTLED = ("--throttle", "10GB/s")
+ENTITIES = ("brokers", "topics")
+Run = dict[str, Any]
 
 
-def tool(cluster, *words):
-    """One of Kafka's own, which would take the cluster's name behind its words for its own."""
-    done = subprocess.run([clusters.BIN / "ballast", "kafka", *cluster.names, *map(str, words)], capture_output=True,
-                          text=True, check=False)
-    if done.returncode != 0:
-        raise SystemExit(f"{words}: {done.stdout}{done.stderr}")
-    return done.stdout
-
-
-def fill(cluster, megabytes):
+def fill(cluster: Cluster, megabytes: int) -> None:
     """All replicas together have that much."""
-    tool(cluster, "producer-perf-test", "--topic", FULL, "--num-records", megabytes * 1_000_000 // 3 // RECORD,
-         "--record-size", RECORD, "--throughput", -1, "--producer-props", "acks=all",
-         "bootstrap.servers=" + cluster.ask("status")["bootstrap"])
+    run_tool(
+        cluster,
+        *("producer-perf-test", "--topic", FULL, "--record-size", RECORD_BYTES, "--throughput", -1),
+        *("--num-records", megabytes * 1_000_000 // 3 // RECORD_BYTES),
+        *("--producer-props", "acks=all", "bootstrap.servers=" + cluster.ask("status")["bootstrap"]),
+    )
 
 
-def replicas(assignment):
-    return {(one["topic"], one["partition"]): set(one["replicas"]) for one in assignment["partitions"]}
+def write_assignment(cluster: Cluster, name: str) -> pathlib.Path:
+    partitions = [
+        {"topic": topic, "partition": one["partition"], "replicas": one["replicas"]}
+        for topic in PARTITIONS
+        for one in cluster.partitions(topic)
+    ]
+    file: pathlib.Path = cluster.folder / f"{name}.json"
+    file.write_text(json.dumps({"version": 1, "partitions": partitions}))
+    return file
 
 
-def generated(cluster):
-    """The part of all replicas that Kafka's own plan would copy to other brokers."""
-    topics = cluster.folder / "topics.json"
-    topics.write_text(json.dumps({"version": 1, "topics": [{"topic": FULL}]}))
-    said = tool(cluster, "reassign-partitions", "--generate", "--bootstrap-server",
-                cluster.ask("status")["bootstrap"], "--topics-to-move-json-file", topics, "--broker-list",
-                "0,1,2,3,4,5")
-    now, then = (replicas(json.loads(line)) for line in said.splitlines() if line.startswith("{"))
-    return sum(len(then[one] - now[one]) for one in now) / sum(map(len, now.values()))
+def measure_all(cluster: Cluster, options: argparse.Namespace) -> dict[str, list[Run]]:
+    runs: dict[str, list[Run]] = {"scale-out": [], "tool": [], "ballast": []}
+
+    def measure(name: str, command: object) -> None:
+        runs[name].append(run := measure_once(cluster, [command], options.before, options.rate))
+        show(name, run | {"felt": run["felt"] | {"stalls": []}}, {})
+
+    throttle = ("--throttle", f"{options.throttle}MB/s")
+    bootstrap = cluster.ask("status")["bootstrap"]
+    on_three = write_assignment(cluster, "three")
+    for number in range(options.runs):
+        if number > 0:
+            cluster.ballast("scale", "kafka", "3", "--purge", "--yes", *UNTHROTTLED)
+        measure("scale-out", ["scale", "kafka", "6", *throttle])
+    on_six = write_assignment(cluster, "six")
+    commands = {
+        "tool": lambda: move_with_tool(cluster, bootstrap, on_six, options.throttle * 1_000_000),
+        "ballast": ["rebalance", "--plan", on_six, *throttle, "--wait"],
+    }
+    for name in [*commands] * options.runs:
+        cluster.ballast("rebalance", "--plan", on_three, *UNTHROTTLED, "--wait")
+        measure(name, commands[name])
+    return runs
 
 
-def limits_left(cluster):
-    return sum(tool(cluster, "configs", "--describe", "--entity-type", kind).count("throttled")
-               for kind in ("brokers", "topics"))
-
-
-def measure_moves(programs, options):
-    """Runs the four moves on a new cluster. The canary is always the current one."""
-    moves = {}
-    cluster = Cluster(DOCUMENT, PARTITIONS, programs=programs)
+def main() -> None:
+    parser = argparse.ArgumentParser()
+    parser.add_argument("--runs", type=int, default=3)
+    parser.add_argument("--before", type=int, default=5, help="seconds at rest before each move")
+    parser.add_argument("--rate", type=int, default=80, help="records per second")
+    parser.add_argument("--megabytes", type=int, default=2000)
+    parser.add_argument("--throttle", type=int, default=20, help="MB/s")
+    parser.add_argument("--kafka", default="4.4.0", help="3.9.2 runs with ZooKeeper")
+    options = parser.parse_args()
+    cluster = Cluster(DOCUMENT.format(options.kafka), PARTITIONS, kafka=options.kafka)
     try:
         cluster.start()
         cluster.settle()
         fill(cluster, options.megabytes)
-        cluster.ballast("scale", "kafka", "6", "--no-rebalance")
-        plan = cluster.ask("plan", "rebalance")
-        fresh = generated(cluster) * options.megabytes * 1_000_000
-        print(f"{plan['bytes'] / 1e6:.0f} MB move, at least {plan['least_bytes'] / 1e6:.0f}; "
-              f"--generate would move {fresh / 1e6:.0f}", flush=True)
-        for name, limit in LIMITS.items():
-            if moves:
-                back = [word for one in NEW for word in ("--leave", one)]
-                cluster.ballast("rebalance", "--throttle", "10GB/s", "--wait", *back)
-            there = ["rebalance", "--throttle", limit, "--wait"]
-            moves[name] = measure_once(cluster, [there], options.before, options.rate)
-            show(name, moves[name], {})
-        moves[FEWER] = measure_once(cluster, [["scale", "kafka", "4"]], options.before, options.rate)
-        show(FEWER, moves[FEWER], {})
-        left = limits_left(cluster)
+        runs = measure_all(cluster, options)
+        settings = [run_tool(cluster, "configs", "--describe", "--entity-type", kind) for kind in ENTITIES]
     finally:
         cluster.stop()
-    return {"moves": moves, "bytes_ratio": plan["bytes"] / plan["least_bytes"], "generate_ratio": plan["bytes"] / fresh,
-            "limits_left": left, "hurt": sum(move["felt"][key] for move in moves.values()
-                                             for key in ("failed", "lost", "duplicated"))}
-
-
-def main():
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--runs", type=int, default=3)
-    parser.add_argument("--before", type=int, default=5, help="seconds without any disturbance, before each move")
-    parser.add_argument("--rate", type=int, default=80, help="records a second")
-    parser.add_argument("--megabytes", type=int, default=2000)
-    options = parser.parse_args()
-    tree = subprocess.check_output(["tests/integration/released/build", BASELINE], text=True).strip()
-    programs = {"0.2.0": pathlib.Path(tree) / "build/release/bin", "current": clusters.BIN}
-    runs = {version: [] for version in programs}
-    for version in [*programs] * options.runs:
-        print(f"\n{version}", flush=True)
-        runs[version].append(measure_moves(programs[version], options))
-    finish(runs)
-
-
-def finish(runs):
-    values = {key: max(run[key] for run in runs["current"])
-              for key in ("bytes_ratio", "generate_ratio", "hurt", "limits_left")}
-    shown = {}
+    shown, values = {}, {}
     for key in ("seconds", "stall"):
-        ratios = []
-        for move in (*LIMITS, FEWER):
-            title = f"{move}: {key}"
-            shown[title] = report.figures({version: [run["moves"][move][key] for run in done]
-                                           for version, done in runs.items()})
-            report.print_table(title, shown[title])
-            ratios.append(shown[title]["current"]["median"] / shown[title]["0.2.0"]["median"])
-        values[key] = max(ratios)
+        shown[key] = report.figures({name: [run[key] for run in done] for name, done in runs.items()})
+        report.print_table(key, shown[key])
+        values[key] = shown[key]["ballast"]["median"] / shown[key]["tool"]["median"]
+    splits = [time_split.split_of(run["events"], run["began"], run["seconds"], True) for run in runs["scale-out"]]
+    values["share"] = time_split.own_share("scale-out", splits)
+    own = runs["scale-out"] + runs["ballast"]
+    values["hurt"] = sum(run["felt"][key] for run in own for key in ("failed", "lost", "duplicated"))
+    values["limits_left"] = "".join(settings).count("throttled")
     goals = json.loads((pathlib.Path(__file__).parent / "goals.json").read_text())
-    report.write("scale", shown | {"runs": runs}, goals, values, report.judge(goals, values))
+    report.write("scale", shown, goals, values, report.judge(goals, values))
 
 
 main()

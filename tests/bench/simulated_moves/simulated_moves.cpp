@@ -201,11 +201,12 @@ class SimulatedMove {
 int main() try {
     using namespace ballast::coordinator::test;
     fmt::print(R"({{"among_2000": {}, "among_200000": {}, "among_200000_by_snapshots": {}, )"
-               R"("scattered_noise": {}, "lasting_noise": {}}})",
+               R"("scattered_noise": {}, "lasting_noise": {}, "periodic_stall": {}}})",
                SimulatedMove(2000, true).seconds(), SimulatedMove(200'000, true).seconds(),
                SimulatedMove(200'000, false).seconds(),
                worst_of_seeds({.slow_percent = 40}).time_ratio,
-               worst_of_seeds({.slow_percent = 40, .samples_in_burst = 20}).time_ratio);
+               worst_of_seeds({.slow_percent = 40, .samples_in_burst = 20}).time_ratio,
+               worst_of_stalls(8000, 12'000).time_ratio);
     return EXIT_SUCCESS;
 } catch (const std::exception& failure) {
     (void)std::fputs(failure.what(), stderr);

@@ -3,14 +3,13 @@
 import argparse
 import json
 import pathlib
-import subprocess
-import time
 
-import clusters
 import report
+import time_split
 from felt import TOPIC, Cluster, measure_once, show
+from kafka_tools import move_with_tool
 
-DOCUMENT = "apiVersion: ballast/v1\nname: bench\nkafka: {version: 4.4.0, replicas: 4}\n"
+DOCUMENT = "apiVersion: ballast/v1\nname: bench\nkafka: {{version: {}, replicas: 4}}\n"
 PARTITIONS = {TOPIC: 12, "small": 288}
 
 
@@ -28,22 +27,13 @@ def write_plan(cluster, uses_fourth):
     return file
 
 
-def move_with_tool(cluster, bootstrap, plan):
-    def tool(*words):
-        command = [clusters.BIN / "ballast", "kafka", *cluster.names, *words, "--bootstrap-server", bootstrap]
-        subprocess.run(command, check=True, capture_output=True)
-
-    tool("reassign-partitions", "--execute", "--reassignment-json-file", plan)
-    while any(len(one["replicas"]) > 3 for topic in PARTITIONS for one in cluster.partitions(topic)):
-        time.sleep(0.1)
-    tool("leader-election", "--election-type", "preferred", "--all-topic-partitions")
-
-
 def main():
     parser = argparse.ArgumentParser()
     parser.add_argument("--runs", type=int, default=3)
+    parser.add_argument("--kafka", default="4.4.0", help="3.9.2 runs with ZooKeeper")
+    options = parser.parse_args()
     runs = {"tool": [], "ballast": []}
-    cluster = Cluster(DOCUMENT, PARTITIONS, kafka="4.4.0")
+    cluster = Cluster(DOCUMENT.format(options.kafka), PARTITIONS, kafka=options.kafka)
     try:
         cluster.start()
         bootstrap = cluster.ask("status")["bootstrap"]
@@ -52,7 +42,7 @@ def main():
             "tool": lambda: move_with_tool(cluster, bootstrap, there),
             "ballast": ["rebalance", "--plan", there, "--wait"],
         }
-        for name in [*runs] * parser.parse_args().runs:
+        for name in [*runs] * options.runs:
             move_with_tool(cluster, bootstrap, back)
             runs[name].append(measure_once(cluster, [commands[name]], 5, 80))
             show(name, runs[name][-1] | {"felt": runs[name][-1]["felt"] | {"stalls": []}}, {})
@@ -65,6 +55,8 @@ def main():
         values[goal] = shown[goal]["ballast"]["median"] / shown[goal]["tool"]["median"]
     harms = ("failed", "lost", "duplicated")
     values["hurt"] = sum(run["felt"][key] for run in runs["ballast"] for key in harms)
+    splits = [time_split.split_of(run["events"], run["began"], run["seconds"]) for run in runs["ballast"]]
+    values["share"] = time_split.own_share("small move", splits)
     goals = json.loads((pathlib.Path(__file__).parent / "goals.json").read_text())
     report.write("small_moves", shown, goals, values, report.judge(goals, values))
 

@@ -14,6 +14,7 @@ struct ModelBroker {
     std::uint64_t slow_percent = 0;  // These samples are slow for another reason.
     int slow_ms = 500;
     int samples_in_burst = 1;
+    int stall_period_ms = 0;  // So often, everything stands still for a second.
 };
 
 struct Copied {
@@ -28,6 +29,7 @@ inline Copied copy_for(int intervals, const ModelBroker& broker, AutoThrottle& t
     double used = 0;
     int overloaded = 0;
     bool is_slow = false;
+    auto time_ms = static_cast<int>(random.between(0, 60'000));
     for (int interval = 0; interval < intervals; ++interval) {
         const auto load =
             static_cast<double>(throttle.rate()) / static_cast<double>(broker.capacity);
@@ -35,7 +37,10 @@ inline Copied copy_for(int intervals, const ModelBroker& broker, AutoThrottle& t
             is_slow =
                 i % broker.samples_in_burst == 0 ? random.chance(broker.slow_percent) : is_slow;
             const auto caused = std::clamp(2000 * (load - 1), 0.0, 3000.0);
-            throttle.sample(std::chrono::milliseconds(static_cast<int>(caused) +
+            time_ms += 250;
+            const auto phase = broker.stall_period_ms == 0 ? 0 : time_ms % broker.stall_period_ms;
+            const auto stalled = phase <= 1000 ? phase : 0;
+            throttle.sample(std::chrono::milliseconds(static_cast<int>(caused) + stalled +
                                                       (is_slow ? broker.slow_ms : 0)));
         }
         used += std::min(load, 1.0);
@@ -50,6 +55,17 @@ inline Copied worst_of_seeds(const ModelBroker& broker) {
     for (std::uint64_t seed = 0; seed < 20; ++seed) {
         AutoThrottle throttle;
         const auto copied = copy_for(720, broker, throttle, seed);
+        worst = {std::max(worst.time_ratio, copied.time_ratio),
+                 std::max(worst.overloaded_share, copied.overloaded_share)};
+    }
+    return worst;
+}
+
+// The worst of the periods from `least_ms` to `most_ms`.
+inline Copied worst_of_stalls(int least_ms, int most_ms) {
+    Copied worst;
+    for (int period = least_ms; period <= most_ms; period += 500) {
+        const auto copied = worst_of_seeds({.stall_period_ms = period});
         worst = {std::max(worst.time_ratio, copied.time_ratio),
                  std::max(worst.overloaded_share, copied.overloaded_share)};
     }

@@ -37,6 +37,11 @@ TEST_F(Schedule, RestsWhileAHealthyClusterDoesNotChange) {
     EXPECT_FALSE(schedule.is_at_rest()) << "a leader has moved";
 }
 
+TEST_F(Schedule, DoesNotRestWhileEvictionsRelyOnIt) {
+    schedule.never_rest();
+    EXPECT_EQ(run_for(60s), 60);
+}
+
 TEST_F(Schedule, DoesNotRestOnASickCluster) {
     const auto healthy = view;
     const std::vector<std::function<void()>> faults{

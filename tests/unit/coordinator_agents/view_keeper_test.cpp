@@ -184,6 +184,25 @@ TEST_F(Keeper, CatchesUpWithWhatWasTrueWhenItWasAsked) {
     EXPECT_EQ(view.kafka.brokers.size(), 2U);
 }
 
+TEST_F(Keeper, CatchesUpTwiceInARowWithoutWaitingForTheNextPoll) {
+    start(3, 1, {.period = 8s, .answer = 100ms});
+    ASSERT_TRUE(eventually(whole));
+    for (int i = 0; i < 3; ++i) {
+        const auto question = clock_.steady();
+        test::run(io_, keeper_->catch_up(4s));
+        EXPECT_GE(*keeper_->view().nodes[1].heard, question);
+    }
+}
+
+TEST_F(Keeper, TellsAtOnceThatANodeHasChanged) {
+    start(3, 1);
+    ASSERT_TRUE(eventually(whole));
+    bool is_told = false;
+    keeper_->on_change([&] { is_told = true; });
+    agents_["kafka-1"]->trouble = Trouble::unreachable;
+    EXPECT_TRUE(eventually([&](const ClusterView& /*view*/) { return is_told; }));
+}
+
 TEST_F(Keeper, CatchesUpWithoutThoseWhoAreSilentAndNotForEver) {
     start(2, 0, {.period = 20ms, .answer = 50ms});
     ASSERT_TRUE(eventually(whole));

@@ -29,6 +29,13 @@ TEST(AutoThrottle, DoesNotCollapseAtAnyNoise) {
     }
 }
 
+TEST(AutoThrottle, IsNotFooledByAPeriodicStall) {
+    const auto worst = worst_of_stalls(8000, 12'000);
+    EXPECT_LT(worst.time_ratio, 1.2);
+    EXPECT_LT(worst.overloaded_share, 0.15);
+    EXPECT_LT(worst_of_stalls(2000, 40'000).time_ratio, 2);
+}
+
 TEST(AutoThrottle, FollowsACapacityThatFallsToATenthWithinTwoMinutes) {
     AutoThrottle throttle;
     copy_for(100, {}, throttle);

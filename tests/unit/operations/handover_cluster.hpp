@@ -11,24 +11,24 @@
 #include "coordinator/operations/journal/operation_json.hpp"
 #include "coordinator/operations/leaders/handover.hpp"
 #include "coordinator/operations/leaders/replica_orders.hpp"
+#include "tests/unit/operations/stepped.hpp"
 #include "tests/unit/plan/clusters.hpp"
 
 namespace ballast::coordinator::test {
 
 // Three KRaft brokers with 90 partitions. The first member of an ISR leads.
-struct HandoverCluster {
+struct HandoverCluster : Stepped {
     TopicOf topic{"orders", 2, {}};
     TopicOf original;
     std::array<int, 3> lives{};
     std::vector<long> led_at_stop;
     std::size_t largest_election = 0;
     SteadyTime now = SteadyTime{} + std::chrono::hours{1};
-    OperationBook book;
-    RuntimeState runtime;
     ReorderWatch aftercare;
     DrainWatch drains;
     BusyTopics busy;
     bool is_stored = true;
+    std::chrono::milliseconds clients_wait{10};
     std::string refusal;                            // of every reorder
     std::function<int()> delay = [] { return 0; };  // of a request in seconds; below 0 it is lost
     std::multimap<SteadyTime, Order> in_flight;
@@ -64,7 +64,7 @@ struct HandoverCluster {
         for (auto& node : view.nodes) {
             node.heard = now;
             node.epoch = 1;
-            node.clients_wait = std::chrono::milliseconds{10};
+            node.clients_wait = clients_wait;
             node.incarnation = std::to_string(lives.at(static_cast<std::size_t>(node.id)));
         }
         view.own.drained = drained_brokers(book);
@@ -109,7 +109,7 @@ struct HandoverCluster {
             const Situation situation{.view = seen, .epoch = 1, .now = now};
             auto orders = tend_drains(book, drains, situation, is_stored).orders;
             if (auto* const worker = book.worker(); worker != nullptr && acts(worker->state)) {
-                auto step = advance(*worker, runtime, situation);
+                step = advance(*worker, runtime, situation);
                 std::ranges::move(step.orders, std::back_inserter(orders));
                 note_traffic(runtime.leaders.handover, seen, step.traffic_wanted, busy);
                 aftercare = {};

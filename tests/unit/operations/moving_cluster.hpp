@@ -16,6 +16,7 @@
 #include "coordinator/operations/moves/move_limits.hpp"
 #include "coordinator/operations/moves/move_measures.hpp"
 #include "tests/sim/coordinator/kafka_reassignment.hpp"
+#include "tests/unit/operations/stepped.hpp"
 #include "tests/unit/plan/clusters.hpp"
 
 namespace ballast::coordinator::test::moving {
@@ -149,12 +150,9 @@ class MovingCluster {
     }
 };
 
-class MovingReplicas : public ::testing::Test {
+class MovingReplicas : public ::testing::Test, protected Stepped {
   protected:
     MovingCluster cluster;
-    OperationBook book;
-    RuntimeState runtime;
-    Step step;  // the last one
 
     void begin(std::int64_t limit = 0, std::int64_t bytes = 2'000'000) {
         std::vector<PartitionMove> moves;
@@ -212,12 +210,15 @@ class MovingReplicas : public ::testing::Test {
                 one.left = count;
             }
             tick();
-            Measures measures{.taken = cluster.now};
-            for (const auto& [broker, topics] : step.written) {
-                measures.written[broker].partitions["t"].assign(kPartitions, second * kMebi);
-            }
-            note_measures(runtime.moving, book.all().back().moves, std::move(measures));
+            measure(second * kMebi);
         }
+    }
+    void measure(std::int64_t bytes) {
+        Measures measures{.taken = cluster.now};
+        for (const auto& [broker, topics] : step.written) {
+            measures.written[broker].partitions["t"].assign(cluster.partitions.size(), bytes);
+        }
+        note_measures(runtime.moving, book.all().back().moves, std::move(measures));
     }
     void expect_no_limit() const {
         EXPECT_THAT(cluster.limits, ::testing::IsEmpty());

@@ -13,6 +13,7 @@
 #include "coordinator/operations/journal/operation_json.hpp"
 #include "coordinator/operations/moves/move_limits.hpp"
 #include "coordinator/operations/moves/move_measures.hpp"
+#include "tests/unit/operations/stepped.hpp"
 #include "tests/unit/plan/clusters.hpp"
 
 namespace ballast::coordinator::test {
@@ -76,12 +77,9 @@ struct BrokerWithDisks {
     }
 };
 
-class MovingOnDisks : public ::testing::Test {
+class MovingOnDisks : public ::testing::Test, protected Stepped {
   protected:
     std::array<BrokerWithDisks, 2> brokers;
-    OperationBook book;
-    RuntimeState runtime;
-    Step step;
     int second = 0;
 
     MovingOnDisks() { begin(); }

@@ -302,6 +302,22 @@ TEST_F(Runner, TakesChargeAboveEveryEpochThatAnAgentHasSeen) {
     EXPECT_EQ(cluster.nodes.at("kafka-2").epoch, 42U);
 }
 
+TEST_F(Runner, ClaimsItsAgentsWhenItStarts) {
+    for (auto& [name, node] : cluster.nodes) {
+        node.epoch = 4;
+    }
+    const auto runner = make({.epoch = 4});
+    ASSERT_TRUE(run_until([&] { return cluster.nodes.at("kafka-2").epoch == 5; }));
+    cluster.now += seconds{16};
+    ASSERT_TRUE(wait(runner->begin({.by = "alice"})));
+    const auto has_ended = [&] {
+        return !lines.empty() && lines.back().contains("time by reason");
+    };
+    ASSERT_TRUE(run_until(has_ended));
+    EXPECT_THAT(lines.back(), HasSubstr("STARTING"));
+    EXPECT_THAT(lines.back(), ::testing::Not(HasSubstr("ORDERS_UNDER_WAY")));
+}
+
 TEST_F(Runner, GoesOnWithWhatTheOneBeforeBegan) {
     auto runner = make();
     ASSERT_TRUE(wait(runner->begin({.by = "alice"})));

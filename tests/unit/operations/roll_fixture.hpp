@@ -7,6 +7,7 @@
 #include "coordinator/operations/journal/operation_book.hpp"
 #include "tests/unit/operations/orders_of.hpp"
 #include "tests/unit/operations/small_cluster.hpp"
+#include "tests/unit/operations/stepped.hpp"
 
 namespace ballast::coordinator::test {
 
@@ -14,12 +15,9 @@ namespace ballast::coordinator::test {
 inline const std::vector<TopicOf> kTwoPairs{
     {"orders", 1, {{{0, 1}, {0, 1}}, {{2, 3}, {2, 3}}, {{1, 0}, {1, 0}}, {{3, 2}, {3, 2}}}}};
 
-class Roll : public ::testing::Test {
+class Roll : public ::testing::Test, protected Stepped {
   protected:
     SmallCluster cluster{4, 3, kTwoPairs};
-    OperationBook book;
-    RuntimeState runtime;
-    Step step;
     std::uint64_t epoch = 7;
 
     Operation& begin(const OperationRequest& request = {}) {

@@ -241,7 +241,7 @@ TEST(OperationCancel, EndsForEveryKind) {
                     1, DiskMove{.topic = "t", .from = "/a", .to = "/b", .broker = 1});
             }
             operation.state = OperationState::cancelling;
-            RuntimeState runtime;
+            Stepped stepped;
             for (int second = 0; second < kBound && acts(operation.state); ++second) {
                 view.now += std::chrono::seconds{1};
                 view.kafka.taken = view.now;
@@ -249,7 +249,7 @@ TEST(OperationCancel, EndsForEveryKind) {
                     seen.heard = seen.id == 1 && is_silent ? seen.heard : view.now;
                     seen.epoch = seen.id == 1 && !is_silent ? 6 : 7;
                 }
-                advance(operation, runtime, {.view = view, .epoch = 7, .now = view.now});
+                advance(operation, stepped.runtime, {.view = view, .epoch = 7, .now = view.now});
             }
             EXPECT_EQ(operation.state, OperationState::cancelled);
             if (operation.code == kCancelIncomplete) {
@@ -264,7 +264,7 @@ TEST(OperationStall, OfARollAndAHaltAreFindings) {
     Operation operation{.id = "roll-1", .work = {}};
     operation.nodes = {{.name = "kafka-1", .turn = Turn::in_hand, .incarnation = "old"}};
     node(view, "kafka-1").state = "STARTING";
-    RuntimeState runtime;
+    Stepped stepped;
     const auto findings_after = [&](int seconds) {
         Step step;
         for (; seconds > 0; --seconds) {
@@ -272,7 +272,7 @@ TEST(OperationStall, OfARollAndAHaltAreFindings) {
             for (auto& seen : view.nodes) {
                 seen.heard = view.now;
             }
-            step = advance(operation, runtime, {.view = view, .now = view.now});
+            step = advance(operation, stepped.runtime, {.view = view, .now = view.now});
         }
         return codes(judge(view, operation_health(&operation, step)).findings);
     };
