@@ -142,10 +142,15 @@ class Soak(unittest.TestCase):
                     json.load(answer)
 
     def dashboard_stream(self):
-        with self.api("events") as stream:
-            while not self.ended.is_set():
-                self.assertTrue(stream.readline(), "the dashboard's stream has ended")
-                self.counts["stream lines"] += 1
+        """The coordinator ends a stream after 15 minutes, and a browser then opens the next one."""
+        while not self.ended.is_set():
+            opened = time.monotonic()
+            with self.api("events") as stream:
+                while stream.readline():
+                    self.counts["stream lines"] += 1
+                    if self.ended.is_set():
+                        return
+            self.assertGreater(time.monotonic() - opened, 14 * 60, "the dashboard's stream has ended early")
 
     def test_resources_level_off(self):
         processes = self.processes()

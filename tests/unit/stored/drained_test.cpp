@@ -1,5 +1,6 @@
 // The files in drained/ come from a cluster with a drained broker, and from an attached cluster.
 #include <gtest/gtest.h>
+#include <variant>
 #include "common/base/files.hpp"
 #include "coordinator/admin/tokens/named_tokens.hpp"
 #include "coordinator/operations/drains/draining.hpp"
@@ -30,9 +31,11 @@ TEST(StoredDrain, KeepsTheOriginalReplicaOrder) {
     topic.partitions.resize(static_cast<std::size_t>(entry.partition) + 1, {entry.to, entry.to});
     const auto view = test::quorum_of(4, 3, {topic});
     DrainWatch watch;
-    EXPECT_EQ(
-        tend_drains(book, watch, {.view = view, .now = view.now}, true).orders.at(0).moves.at(0).to,
-        entry.from);
+    EXPECT_EQ(std::get<ReorderOrder>(
+                  tend_drains(book, watch, {.view = view, .now = view.now}, true).orders.at(0))
+                  .moves.at(0)
+                  .to,
+              entry.from);
 }
 
 TEST(StoredAttachment, KeepsItsCommandAndAFailedRestart) {
