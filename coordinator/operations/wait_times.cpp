@@ -11,10 +11,12 @@
 
 namespace ballast::coordinator {
 
+bool is_routine(const Order& order) {
+    return std::holds_alternative<CanaryOrder>(order) ||
+           std::holds_alternative<TrySettingsOrder>(order);
+}
+
 bool does_more_than_wait(const Step& step) {
-    const auto is_routine = [](const Order& one) {
-        return std::holds_alternative<CanaryOrder>(one);
-    };
     return !step.traffic_wanted.empty() || !std::ranges::all_of(step.orders, is_routine);
 }
 

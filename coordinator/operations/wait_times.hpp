@@ -30,7 +30,10 @@ class WaitTimes {
     SteadyTime since_;
 };
 
-// The orders to the canaries do not count, because they repeat for as long as an operation runs.
+// Such an order repeats for as long as an operation or a trial of settings runs.
+bool is_routine(const Order& order);
+
+// Routine orders do not count.
 bool does_more_than_wait(const Step& step);
 
 }  // namespace ballast::coordinator

@@ -1,10 +1,12 @@
 #include "coordinator/operations/runner/give_order.hpp"
 
+#include <algorithm>
 #include <utility>
 #include <variant>
 
 #include "coordinator/agents/concurrent_calls.hpp"
 #include "coordinator/operations/runner/quorum_orders.hpp"
+#include "coordinator/operations/wait_times.hpp"
 
 namespace ballast::coordinator {
 
@@ -71,6 +73,36 @@ net::awaitable<void> give_and_note(const RunnerParts& parts, const RunnerTimes& 
 }
 
 }  // namespace
+
+bool GivenOrders::is_news() const {
+    const auto has_succeeded = [](const Answer& one) { return one.state.has_value(); };
+    const auto has_changed_something = [&](const Answer& one) {
+        if (std::holds_alternative<ElectionOrder>(one.order)) {
+            return !elected.empty();
+        }
+        if (std::holds_alternative<SetSettingsOrder>(one.order)) {
+            return *one.state == OrderState::done;
+        }
+        return !is_routine(one.order);
+    };
+    return std::ranges::all_of(answers, has_succeeded) &&
+           std::ranges::any_of(answers, has_changed_something);
+}
+
+void RecentMoves::drop_repeats(std::vector<Order>& orders, SteadyTime now,
+                               std::chrono::milliseconds pause) {
+    std::erase_if(sent_, [&](const auto& one) { return now - one.second >= pause; });
+    std::erase_if(orders, [&](const Order& one) {
+        const auto* const order = std::get_if<MoveOrder>(&one);
+        const auto is_same = [&](const auto& sent) { return sent.first == order->moves; };
+        return order != nullptr && std::ranges::any_of(sent_, is_same);
+    });
+    for (const auto& one : orders) {
+        if (const auto* const order = std::get_if<MoveOrder>(&one)) {
+            sent_.emplace_back(order->moves, now);
+        }
+    }
+}
 
 net::awaitable<GivenOrders> give_orders(const RunnerParts& parts, const RunnerTimes& times,
                                         std::vector<Order> orders, std::uint64_t epoch,

@@ -25,6 +25,7 @@
 #include "coordinator/operations/runner/move_readings.hpp"
 #include "coordinator/operations/runner/quorum_orders.hpp"
 #include "coordinator/operations/wait_times.hpp"
+#include "coordinator/plan/stops/settled.hpp"
 
 namespace ballast::coordinator {
 
@@ -63,6 +64,7 @@ struct OperationRunner::State {
     std::string timed;                               // the operation of `wait_times`
     WaitTimes wait_times;
     SteadyTime last_news{};  // an answer, a change of the journal, or of a node's state
+    RecentMoves recent_moves;
     Wakeup news;
     Wakeup change_ended;
     MoveReadings readings{parts, times, book};
@@ -222,6 +224,7 @@ struct OperationRunner::State {
         auto next = advance(
             *operation, runtime,
             {.view = parts.view(), .epoch = epoch, .now = parts.clock.steady(), .wall = decided});
+        recent_moves.drop_repeats(next.orders, parts.clock.steady(), times.step);
         wait_times.note_step(next, parts.clock.steady());
         tell(*operation, before.history);
         // Nothing leaves before the journal says why.
@@ -242,8 +245,9 @@ struct OperationRunner::State {
 
     // Gives the orders of the step, and asks what it wants to know.
     net::awaitable<void> carry_out(WallTime decided) {
-        const bool does_more = does_more_than_wait(step);
+        const bool reads_traffic = !step.traffic_wanted.empty();
         auto given = co_await give_orders(parts, times, step.orders, epoch, decided);
+        const bool is_news = reads_traffic || given.is_news();
         for (const auto& [order, answer, took] : given.answers) {
             note_answer(runtime, order, answer, took);
         }
@@ -257,8 +261,9 @@ struct OperationRunner::State {
         if (has_elected && runtime.leaders.served < runtime.leaders.elected) {
             runtime.leaders.served = parts.clock.steady();
         }
-        const auto succeeded = [](const auto& answer) { return answer.state.has_value(); };
-        if (does_more && std::ranges::all_of(given.answers, succeeded)) {
+        if (step.followed && clients_waiting(parts.view(), runtime.canaries.clients_may_wait)) {
+            last_news = {};  // A move spares clients by doing less in a step, so it must not hurry.
+        } else if (is_news) {
             last_news = parts.clock.steady();
         }
         wait_times.note_answers(parts.clock.steady());

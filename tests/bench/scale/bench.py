@@ -53,7 +53,7 @@ def measure_all(cluster: Cluster, options: argparse.Namespace) -> dict[str, list
     for number in range(options.runs):
         if number > 0:
             cluster.ballast("scale", "kafka", "3", "--purge", "--yes", *UNTHROTTLED)
-        measure("scale-out", ["scale", "kafka", "6", *throttle])
+        measure("scale-out", ["scale", "kafka", "6", *throttle, "--wait"])
     on_six = write_assignment(cluster, "six")
     commands = {
         "tool": lambda: move_with_tool(cluster, bootstrap, on_six, options.throttle * 1_000_000),

@@ -10,6 +10,7 @@
 
 #include "coordinator/operations/journal/outdated.hpp"
 #include "coordinator/operations/restarts/next_document.hpp"
+#include "coordinator/operations/runner/give_order.hpp"
 #include "tests/unit/operations/memory_journal.hpp"
 #include "tests/unit/operations/small_cluster.hpp"
 
@@ -300,6 +301,36 @@ TEST_F(Runner, TakesChargeAboveEveryEpochThatAnAgentHasSeen) {
     ASSERT_TRUE(run_until([&] { return runner->book().active() == nullptr; }));
     EXPECT_EQ(journal.epoch, 42U);
     EXPECT_EQ(cluster.nodes.at("kafka-2").epoch, 42U);
+}
+
+TEST(NextStep, DoesNotHurryToRepeatAnOrder) {
+    const auto after = [](Order order, Result<OrderState> state, ElectedPartitions elected = {}) {
+        GivenOrders given{.answers = {}, .elected = std::move(elected)};
+        given.answers.push_back({.order = std::move(order), .state = std::move(state), .took = {}});
+        return given.is_news();
+    };
+    EXPECT_FALSE(after(TrySettingsOrder{}, OrderState::done));
+    EXPECT_FALSE(after(SetSettingsOrder{}, OrderState::accepted));
+    EXPECT_FALSE(after(ElectionOrder{}, OrderState::done)) << "Kafka has elected nobody";
+    EXPECT_FALSE(after(MoveOrder{}, fail(ErrorKind::refused, "no")));
+    EXPECT_TRUE(after(SetSettingsOrder{}, OrderState::done));
+    EXPECT_TRUE(after(ElectionOrder{}, OrderState::done, {{"orders", 0}}));
+    EXPECT_TRUE(after(MoveOrder{}, OrderState::done));
+}
+
+TEST(NextStep, RepeatsAReassignmentOnlyAfterAPause) {
+    RecentMoves recent;
+    const auto is_sent = [&](std::int32_t partition, int at) {
+        const PartitionMove move{.topic = "orders", .partition = partition, .from = {}, .to = {1}};
+        std::vector<Order> orders{MoveOrder{.node = "kafka-0", .moves = {move}}};
+        recent.drop_repeats(orders, SteadyTime{} + milliseconds{at}, milliseconds{250});
+        return !orders.empty();
+    };
+    EXPECT_TRUE(is_sent(0, 0));
+    EXPECT_FALSE(is_sent(0, 5));
+    EXPECT_TRUE(is_sent(1, 10));
+    EXPECT_FALSE(is_sent(0, 249));
+    EXPECT_TRUE(is_sent(0, 250));
 }
 
 TEST_F(Runner, ClaimsItsAgentsWhenItStarts) {
