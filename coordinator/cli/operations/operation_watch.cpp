@@ -15,8 +15,8 @@ namespace ballast::cli {
 namespace {
 
 constexpr std::chrono::milliseconds kLookAgain{500};
-// The coordinator holds each answer back until it has news.
-constexpr std::chrono::milliseconds kBetweenAnswers{50};
+// The coordinator holds each answer back until it has news, except for one of 0.4.0.
+constexpr std::chrono::milliseconds kBetweenAnswers{100};
 // A coordinator that was killed or upgraded goes on where it was.
 constexpr std::chrono::seconds kCoordinatorAway{60};
 // Facts that are missing come within seconds, and the coordinator waits for them.
