@@ -315,9 +315,9 @@ net::awaitable<void> read_metadata(std::shared_ptr<State> state) {
 // It ends when `is_known` holds, and after `limit` at the latest.
 template <class State, class Condition>
 net::awaitable<void> wait_for_facts(State& state, milliseconds limit, Condition is_known) {
-    const auto ends = std::chrono::steady_clock::now() + limit;
-    while (!state.stopped && !is_known() && std::chrono::steady_clock::now() < ends) {
-        co_await state.facts.pause(ends - std::chrono::steady_clock::now());
+    const auto ends = state.clock.steady() + limit;
+    while (!state.stopped && !is_known() && state.clock.steady() < ends) {
+        co_await state.facts.pause(ends - state.clock.steady());
     }
 }
 

@@ -44,10 +44,13 @@ def split_of(events: list[dict[str, Any]], began: float, seconds: float, scales:
 
 def own_share(title: str, splits: list[Split]) -> float:
     """Prints the mean of each reason, and returns the median of Ballast's shares."""
-    means = {reason: statistics.mean(one.get(reason, 0) for one in splits) for run in splits for reason in run}
+    means = {
+        reason: statistics.mean(one.get(reason, 0) for one in splits) for run in splits for reason in run
+    }
     print(f"\n{title}: time by reason")
     for reason in sorted(means, key=lambda name: (name not in KAFKAS, -means[name])):
         print(f"  {'Kafka' if reason in KAFKAS else 'Ballast':<9}{reason:<26}{means[reason]:>7.2f} s")
     return statistics.median(
-        sum(time for reason, time in one.items() if reason not in KAFKAS) / sum(one.values()) for one in splits
+        sum(time for reason, time in one.items() if reason not in KAFKAS) / sum(one.values())
+        for one in splits
     )

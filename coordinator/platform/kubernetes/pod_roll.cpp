@@ -160,10 +160,10 @@ PodRollStep begin_roll(const PodRollFacts& facts) {
     if (const auto* const last = last_chart_roll(facts.book); last != nullptr &&
                                                               last->state == OperationState::done &&
                                                               last->subject == request.subject) {
-        return tell(fmt::format(", because {} did not replace them", last->id),
-                    fmt::format("{}; `ballast operations explain {}` may show why", kRollByHand,
-                                last->id),
-                    refused);
+        return tell(
+            fmt::format(", because {} did not replace them", last->id),
+            fmt::format("{}; `ballast operations explain {}` may show why", kRollByHand, last->id),
+            refused);
     }
     auto& options = request.work.options;
     const auto plan = plan_roll(facts.view, options);

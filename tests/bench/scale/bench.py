@@ -88,7 +88,9 @@ def main() -> None:
         shown[key] = report.figures({name: [run[key] for run in done] for name, done in runs.items()})
         report.print_table(key, shown[key])
         values[key] = shown[key]["ballast"]["median"] / shown[key]["tool"]["median"]
-    splits = [time_split.split_of(run["events"], run["began"], run["seconds"], True) for run in runs["scale-out"]]
+    splits = [
+        time_split.split_of(run["events"], run["began"], run["seconds"], True) for run in runs["scale-out"]
+    ]
     values["share"] = time_split.own_share("scale-out", splits)
     own = runs["scale-out"] + runs["ballast"]
     values["hurt"] = sum(run["felt"][key] for run in own for key in ("failed", "lost", "duplicated"))

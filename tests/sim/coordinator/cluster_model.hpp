@@ -70,6 +70,9 @@ class ClusterModel {
     bool is_in_sync(std::int32_t broker) const;  // of all its partitions
     // Grows while a new replica is copied.
     std::int64_t bytes_of(std::size_t place, std::int32_t broker) const;
+    // Otherwise every other partition is too large to be copied without a throttle.
+    void make_tiny() { is_tiny_ = true; }
+    bool is_tiny() const { return is_tiny_; }
     bool leaders_are_home() const;
     bool knows_topics(std::int32_t broker) const {
         return timeline_.now() >= knows_topics_from_[static_cast<std::size_t>(broker)];
@@ -83,6 +86,7 @@ class ClusterModel {
     Milliseconds catch_up_until = 0;  // nobody is in sync again before
 
   private:
+    bool is_tiny_ = false;
     Timeline& timeline_;
     Random& random_;
     int brokers_;

@@ -201,7 +201,7 @@ void Invariants::on_limit(std::int32_t broker, const coordinator::Moves& ledger)
 void Invariants::on_move(const coordinator::PartitionMove& move) {
     const auto& has = cluster_.partitions().at(static_cast<std::size_t>(move.partition)).replicas;
     for (const auto id : move.to) {
-        if (std::ranges::find(has, id) == has.end() &&
+        if (std::ranges::find(has, id) == has.end() && !cluster_.is_tiny() &&
             !(cluster_.is_limited(id) && cluster_.topics_limited())) {
             fail("limited_first",
                  fmt::format("kafka-{} takes orders-{} without a limit", id, move.partition));

@@ -195,6 +195,9 @@ class Simulation {
 
     // Each partition goes one broker further, or stays.
     coordinator::Moves moves() {
+        if (history_.seed % 4 == 0) {
+            cluster_.make_tiny();
+        }
         std::vector<coordinator::PartitionMove> all;
         for (std::size_t i = 0; i < cluster_.partitions().size(); ++i) {
             const auto& has = cluster_.partitions()[i].replicas;

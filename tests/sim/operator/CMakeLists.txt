@@ -1,5 +1,6 @@
 ballast_executable(operator_simulation
   SOURCES action_model.cpp cluster_model.cpp coordinator_model.cpp history.cpp main.cpp
+    order_model.cpp
     drain_model.cpp listener_model.cpp maintenance_history.cpp maintenance_model.cpp
     recovery_model.cpp settings_model.cpp split_model.cpp state_model.cpp view_model.cpp
   DEPS ballast_coordinator_reconcile ballast_zookeeper CLI11::CLI11)

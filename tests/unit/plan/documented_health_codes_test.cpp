@@ -65,6 +65,7 @@ std::set<std::string> reported_health_codes() {
     // These add findings, and also contain error codes that `health` never reports.
     collect_health_codes("coordinator/operations/stalls.cpp", CodeLiterals::assigned_to_code,
                          codes);
+    collect_health_codes("coordinator/platform/kubernetes/pod_roll.hpp", CodeLiterals::all, codes);
     const std::filesystem::path root = BALLAST_SOURCES;
     for (const auto* directory :
          {"coordinator/platform/kubernetes", "coordinator/upkeep", "coordinator/usage"}) {
