@@ -6,6 +6,8 @@
 
 namespace ballast::sim::operators {
 
+using namespace coordinator;
+
 Result<OrderState> ClusterModel::reassign(const std::vector<PartitionMove>& moves) {
     bool is_refused = false;
     for (const auto& move : moves) {
