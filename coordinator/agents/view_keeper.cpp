@@ -77,7 +77,7 @@ struct ViewKeeper::State {
     std::map<std::string, DiskGrowth> disks;
     std::deque<net::cancellation_signal> stops;
     bool stopped = false;
-    SteadyTime wanted{};  // facts that were asked for before are asked for anew
+    SteadyTime wanted{};  // Facts that were requested before this time are requested again.
     Wakeup questions;     // for those who ask each period
     Wakeup facts;         // for those who wait for an answer
     std::function<void()> on_change = [] {};

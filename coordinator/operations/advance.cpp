@@ -66,8 +66,8 @@ std::optional<Batch> choose_batch(Procedure procedure, Operation& operation, Run
     return std::nullopt;
 }
 
-// Looks at each node in hand, gives the orders that are due, and says in `step` what it waits for.
-// Returns true if none is in hand any more.
+// Checks each node of the current batch, and adds the due orders and the waits to `step`. Returns
+// true if the batch has finished.
 bool follow_batch(Procedure procedure, Operation& operation, RuntimeState& state,
                   const Situation& now, Step& step) {
     switch (procedure) {

@@ -49,8 +49,8 @@ struct Step {
     std::vector<Order> orders;      // to leave once the operation is in the journal
     std::vector<Blocker> waits;     // what it waits for now
     std::vector<NodePhase> phases;  // of operation.nodes
-    std::size_t leaders_away = 0;   // still to return to the nodes in hand
-    NamedPartitions catching_up;    // of the nodes in hand
+    std::size_t leaders_away = 0;   // still to return to the current batch
+    NamedPartitions catching_up;    // of the current batch
     bool fenced = false;            // another coordinator is in charge
     MoveProgress moved = {};
     // To be measured between two steps.

@@ -16,14 +16,11 @@ bool is_routine(const Order& order) {
            std::holds_alternative<TrySettingsOrder>(order);
 }
 
-bool does_more_than_wait(const Step& step) {
-    return !step.traffic_wanted.empty() || !std::ranges::all_of(step.orders, is_routine);
-}
-
 void WaitTimes::note_step(const Step& step, SteadyTime now) {
     const auto reason = step.waits.empty() ? std::string("NEXT_STEP") : step.waits.back().code;
     const auto passed = now - std::exchange(since_, now);
-    const bool has_ended = reason != reason_ || does_more_than_wait(step);
+    const bool has_ended = reason != reason_ || !step.traffic_wanted.empty() ||
+                           !std::ranges::all_of(step.orders, is_routine);
     const auto noticing = has_ended ? passed / 2 : SteadyTime::duration{};
     times_[std::exchange(reason_, reason)] += passed - noticing;
     times_["NOTICING"] += noticing;

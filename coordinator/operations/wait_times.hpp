@@ -33,7 +33,4 @@ class WaitTimes {
 // Such an order repeats for as long as an operation or a trial of settings runs.
 bool is_routine(const Order& order);
 
-// Routine orders do not count.
-bool does_more_than_wait(const Step& step);
-
 }  // namespace ballast::coordinator

@@ -122,14 +122,13 @@ std::optional<Blocker> clients_object(Operation& operation, CanaryState& canarie
     return now.now - canaries.clients_waited < calm ? std::optional(clients_rest()) : std::nullopt;
 }
 
-std::optional<Blocker> clients_object_to_stop(Operation& operation, CanaryState& canaries,
-                                              const LeaderState& leaders, const Situation& now) {
-    auto blocker = clients_object(operation, canaries, now);
-    if (!blocker && now.now - leaders.elected <= stall_shows(canaries) &&
+std::optional<Blocker> pause_after_elections(const CanaryState& canaries,
+                                             const LeaderState& leaders, const Situation& now) {
+    if (now.now - leaders.elected <= stall_shows(canaries) &&
         !have_canaries_passed(leaders, now.view)) {
         return clients_rest();
     }
-    return blocker;
+    return std::nullopt;
 }
 
 void tell_blind_spots(Operation& operation, const Situation& now) {

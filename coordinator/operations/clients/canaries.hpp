@@ -33,9 +33,9 @@ void note_waits(Operation& operation, const ClusterView& view);
 std::optional<Blocker> clients_object(Operation& operation, CanaryState& canaries,
                                       const Situation& now);
 
-// As above, but it also waits until a stall from the last return of leaders would have shown.
-std::optional<Blocker> clients_object_to_stop(Operation& operation, CanaryState& canaries,
-                                              const LeaderState& leaders, const Situation& now);
+// Blocks a stop until a stall from the last return of leaders would have shown.
+std::optional<Blocker> pause_after_elections(const CanaryState& canaries,
+                                             const LeaderState& leaders, const Situation& now);
 
 // Before the first batch: says of whose clients nothing is known.
 void tell_blind_spots(Operation& operation, const Situation& now);

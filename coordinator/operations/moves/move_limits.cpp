@@ -22,11 +22,14 @@ constexpr std::chrono::seconds kOrderedAgain{2};  // an order that was not obeye
 constexpr std::size_t kLongestList = 32'767;      // bytes of a string in Kafka's protocol
 constexpr std::size_t kMostThrottledTopics = 1000;
 
+std::int64_t copies_of(const Moves& moves, const PartitionMove& move) {
+    return moves.back ? copies_made(move.to, move.from) : copies_made(move.from, move.to);
+}
+
 bool moves_bytes(const Operation& operation) {
     return operation.moves.on_disks ||
            std::ranges::any_of(*operation.moves.all, [&](const PartitionMove& move) {
-               return (operation.moves.back ? copies_made(move.to, move.from)
-                                            : copies_made(move.from, move.to)) > 0;
+               return copies_of(operation.moves, move) > 0;
            });
 }
 
@@ -142,8 +145,7 @@ bool is_tiny(const Moves& moves, const MoveState& moving) {
         moves.limit > 0 ? std::min(moves.limit, AutoThrottle::kFirst) : AutoThrottle::kFirst;
     for (std::size_t i = 0; i < moves.all->size(); ++i) {
         const auto& move = (*moves.all)[i];
-        const auto copies =
-            moves.back ? copies_made(move.to, move.from) : copies_made(move.from, move.to);
+        const auto copies = copies_of(moves, move);
         const auto size = i < moving.sizes.size() ? moving.sizes[i] : MoveState::Size();
         if (copies > 0 && size.broker < 0 && moving.throttle.has_asked_for_sizes) {
             return false;

@@ -122,7 +122,7 @@ std::optional<Batch> next_restarts(Operation& operation, const RestartParts& par
         // A handover stops nothing, so it runs while the last return of leaders is still judged.
         parts.restarts.awaits_canaries = false;
         if (!blocker) {
-            blocker = clients_object_to_stop(operation, parts.canaries, parts.leaders, now);
+            blocker = pause_after_elections(parts.canaries, parts.leaders, now);
             if (blocker && hands_over_leaders(now.view) && are_only_brokers_left(operation)) {
                 parts.restarts.awaits_canaries = true;
                 blocker.reset();

@@ -293,9 +293,13 @@ class Follower {
     }
 
     bool waits_for_canaries() {
-        auto blocker = restarts_.awaits_canaries
-                           ? clients_object_to_stop(operation_, canaries_, leaders_, now_)
-                           : std::nullopt;
+        if (!restarts_.awaits_canaries) {
+            return false;
+        }
+        auto blocker = clients_object(operation_, canaries_, now_);
+        if (!blocker) {
+            blocker = pause_after_elections(canaries_, leaders_, now_);
+        }
         restarts_.awaits_canaries = blocker.has_value();
         if (blocker) {
             step_.waits.push_back(*std::move(blocker));

@@ -9,8 +9,8 @@
 namespace ballast::coordinator {
 namespace {
 
-// An agent's refusals that waiting does not mend: of its clock or its disk, or since its broker
-// judges otherwise than the cluster's view does.
+// Waiting does not resolve these refusals. They come from the agent's clock or disk, or from a
+// broker that disagrees with the cluster's view.
 constexpr std::array<std::string_view, 6> kNoRemedyButAPerson{
     "CLOCKS_DIFFER",   "EXPIRED",      "NOT_KEPT",
     "NOT_CARRIED_OUT", "DISKS_SILENT", "NO_REPLICA_TO_SPARE"};

@@ -51,7 +51,7 @@ struct RestartState {
     std::optional<SteadyTime> offered;       // the last offers of a document that all have by now
 };
 
-// A new coordinator finds a node in hand in the journal, and its patience begins now.
+// If a new coordinator finds a node in the middle of its turn, the progress deadline starts now.
 NodeInHand& watch_of(NodesInHand& nodes, const std::string& name, SteadyTime now);
 
 // Takes the answer to a RestartOrder or an AgentUpgradeOrder.

@@ -7,18 +7,10 @@
 #include "common/base/text.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/platform/kubernetes/kubernetes_api.hpp"
+#include "coordinator/platform/kubernetes/pod_findings.hpp"
 
 namespace ballast::coordinator {
 namespace {
-
-Json::Value pod_condition(const Json::Value& pod, const char* type) {
-    for (const auto& condition : pod["status"]["conditions"]) {
-        if (condition["type"] == type) {
-            return condition;
-        }
-    }
-    return {};
-}
 
 bool is_evicted_by_taint(const Json::Value& pod) {
     return pod["metadata"].isMember("deletionTimestamp") &&

@@ -74,10 +74,17 @@ std::string why_stuck(const Json::Value& claim, WallTime now) {
 
 }  // namespace
 
+Json::Value pod_condition(const Json::Value& pod, const char* type) {
+    for (const auto& condition : pod["status"]["conditions"]) {
+        if (condition["type"] == type) {
+            return condition;
+        }
+    }
+    return {};
+}
+
 bool is_pod_ready(const Json::Value& pod) {
-    return std::ranges::any_of(pod["status"]["conditions"], [](const Json::Value& condition) {
-        return condition["type"] == "Ready" && condition["status"] == "True";
-    });
+    return pod_condition(pod, "Ready")["status"] == "True";
 }
 
 bool has_running_node(const Json::Value& pod, Role role) {

@@ -20,6 +20,8 @@ struct PodObjects {
     std::map<SetId, Json::Value> sets;
 };
 
+// Null if the pod has no condition of this type.
+Json::Value pod_condition(const Json::Value& pod, const char* type);
 bool is_pod_ready(const Json::Value& pod);
 // Whether the container with the agent and the JVM runs.
 bool has_running_node(const Json::Value& pod, Role role);

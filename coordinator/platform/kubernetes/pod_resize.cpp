@@ -13,6 +13,7 @@
 #include "common/cluster/heap_for_memory.hpp"
 #include "common/document/pools.hpp"
 #include "common/document/role_settings.hpp"
+#include "coordinator/platform/kubernetes/pod_findings.hpp"
 #include "coordinator/platform/kubernetes/pod_templates.hpp"
 
 namespace ballast::coordinator {
@@ -126,9 +127,7 @@ Json::Value containers_with(const ResizeFacts& facts, const Json::Value& resourc
 }
 
 bool has_condition(const Json::Value& pod, const char* type) {
-    return std::ranges::any_of(pod["status"]["conditions"], [&](const Json::Value& condition) {
-        return condition["type"] == type && condition["status"] == "True";
-    });
+    return pod_condition(pod, type)["status"] == "True";
 }
 
 bool has_fixed_heap(const document::Document& present, const ClusterNode& node) {

@@ -148,20 +148,21 @@ PodRollFacts without_refused_roles(PodRollFacts facts, const RollPlan& plan) {
     return facts;
 }
 
+PodRollStep report_outdated(const PodRollFacts& facts, const std::string& rest,
+                            std::string next_step, Notice::Outlook outlook) {
+    return {.notice = outdated_notice(facts.outdated, rest, std::move(next_step), outlook)};
+}
+
 // NOLINTNEXTLINE(misc-no-recursion): each call has fewer roles
 PodRollStep begin_roll(const PodRollFacts& facts) {
-    const auto tell = [&](const std::string& rest, std::string next_step, Notice::Outlook outlook) {
-        return PodRollStep{
-            .notice = outdated_notice(facts.outdated, rest, std::move(next_step), outlook)};
-    };
     const bool is_closed = facts.window && !facts.window->is_open(facts.now);
     const auto broken = is_closed ? pods_to_repair(facts) : std::vector<std::string>();
     auto request = roll_request(facts, broken.empty() ? facts.outdated : broken);
     if (const auto* const last = last_chart_roll(facts.book); last != nullptr &&
                                                               last->state == OperationState::done &&
                                                               last->subject == request.subject) {
-        return tell(
-            fmt::format(", because {} did not replace them", last->id),
+        return report_outdated(
+            facts, fmt::format(", because {} did not replace them", last->id),
             fmt::format("{}; `ballast operations explain {}` may show why", kRollByHand, last->id),
             refused);
     }
@@ -177,23 +178,26 @@ PodRollStep begin_roll(const PodRollFacts& facts) {
                 !rest.outdated.empty() && rest.outdated != facts.outdated) {
                 return begin_roll(rest);
             }
-            return tell(", and replacing them causes downtime: " + plan.refused.front().message,
-                        consent.advice(ChartRisk::unavailable) +
-                            "; or run `ballast roll --allow-unavailable`",
-                        none);
+            return report_outdated(
+                facts, ", and replacing them causes downtime: " + plan.refused.front().message,
+                consent.advice(ChartRisk::unavailable) +
+                    "; or run `ballast roll --allow-unavailable`",
+                none);
         }
         is_safe = true;
     }
     // The state of the cluster may be not known yet, and with it the need for a consent.
     if (!is_safe && (!is_closed || !broken.empty() || plan.refused.front().unknown)) {
-        return tell(", and are replaced once that is safe: " + plan.refused.front().message,
-                    "run `ballast health`", retried);
+        return report_outdated(
+            facts, ", and are replaced once that is safe: " + plan.refused.front().message,
+            "run `ballast health`", retried);
     }
     if (is_closed && broken.empty()) {
-        return tell(fmt::format(" until the maintenance window {} UTC", facts.window->text()),
-                    kRollByHand, scheduled);
+        return report_outdated(
+            facts, fmt::format(" until the maintenance window {} UTC", facts.window->text()),
+            kRollByHand, scheduled);
     }
-    auto step = tell(", and their roll is about to start", "", retried);
+    auto step = report_outdated(facts, ", and their roll is about to start", "", retried);
     step.begin = std::move(request);
     return step;
 }
@@ -210,10 +214,6 @@ Notice outdated_notice(const std::vector<std::string>& nodes, const std::string&
 }
 
 PodRollStep plan_pod_roll(const PodRollFacts& facts) {
-    const auto tell = [&](const std::string& rest, std::string next_step, Notice::Outlook outlook) {
-        return PodRollStep{
-            .notice = outdated_notice(facts.outdated, rest, std::move(next_step), outlook)};
-    };
     const auto templates = templates_of(facts.objects);
     const auto* const active = facts.book.active();
     if (is_chart_roll(active) && !active->subject.starts_with(templates)) {
@@ -230,23 +230,27 @@ PodRollStep plan_pod_roll(const PodRollFacts& facts) {
         return {};
     }
     if (active != nullptr) {
-        return tell(fmt::format(is_chart_roll(active) ? fmt::runtime(", and {} is replacing them")
-                                                      : fmt::runtime(", and wait for {}"),
-                                active->id),
-                    "run `ballast operations explain " + active->id + "`", retried);
+        return report_outdated(
+            facts,
+            fmt::format(is_chart_roll(active) ? fmt::runtime(", and {} is replacing them")
+                                              : fmt::runtime(", and wait for {}"),
+                        active->id),
+            "run `ballast operations explain " + active->id + "`", retried);
     }
     if (const auto* const last = last_chart_roll(facts.book);
         last != nullptr && last->subject.starts_with(templates) && was_cancelled_by_hand(*last)) {
-        return tell(fmt::format(", because {} was cancelled", last->id),
-                    std::string(kRollByHand) + ", or revert your values", refused);
+        return report_outdated(facts, fmt::format(", because {} was cancelled", last->id),
+                               std::string(kRollByHand) + ", or revert your values", refused);
     }
     // A template and a configuration that came together may need each other.
     if (!facts.is_config_applied) {
-        return tell(", and wait for the chart's other changes", kRollByHand, retried);
+        return report_outdated(facts, ", and wait for the chart's other changes", kRollByHand,
+                               retried);
     }
     if (const auto others = unready_others(facts); !others.empty()) {
-        return tell(", and wait until these pods are Ready: " + join(others, ", "), kRollByHand,
-                    retried);
+        return report_outdated(facts,
+                               ", and wait until these pods are Ready: " + join(others, ", "),
+                               kRollByHand, retried);
     }
     return begin_roll(facts);
 }
