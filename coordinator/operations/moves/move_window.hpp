@@ -17,10 +17,11 @@ constexpr std::int64_t kSmallPartition = 1 << 20;
 // The limit for small partitions doubles while it is used up and clients are calm.
 class SmallWindow {
   public:
-    // ZooKeeper's controller creates replicas far more slowly.
+    // A broker applies no other metadata while it creates replicas, so a larger first wave stalls
+    // clients for as long as Kafka's own tool does. ZooKeeper's controller is slower still.
     void begin(bool is_kraft) {
         if (size_ == 0) {
-            size_ = is_kraft ? 400 : 100;
+            size_ = is_kraft ? 120 : 100;
         }
     }
     std::size_t size() const { return size_; }

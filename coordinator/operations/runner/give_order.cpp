@@ -80,7 +80,8 @@ bool GivenOrders::is_news() const {
         if (std::holds_alternative<ElectionOrder>(one.order)) {
             return !elected.empty();
         }
-        if (std::holds_alternative<SetSettingsOrder>(one.order)) {
+        if (std::holds_alternative<SetSettingsOrder>(one.order) ||
+            std::holds_alternative<AgentUpgradeOrder>(one.order)) {
             return *one.state == OrderState::done;
         }
         return !is_routine(one.order);

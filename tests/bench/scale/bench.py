@@ -31,7 +31,7 @@ def fill(cluster: Cluster, megabytes: int) -> None:
 
 def write_assignment(cluster: Cluster, name: str) -> pathlib.Path:
     partitions = [
-        {"topic": topic, "partition": one["partition"], "replicas": one["replicas"]}
+        {"topic": topic, "partition": one["id"], "replicas": one["replicas"]}
         for topic in PARTITIONS
         for one in cluster.partitions(topic)
     ]

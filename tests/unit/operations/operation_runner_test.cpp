@@ -311,6 +311,7 @@ TEST(NextStep, DoesNotHurryToRepeatAnOrder) {
     };
     EXPECT_FALSE(after(TrySettingsOrder{}, OrderState::done));
     EXPECT_FALSE(after(SetSettingsOrder{}, OrderState::accepted));
+    EXPECT_FALSE(after(AgentUpgradeOrder{}, OrderState::accepted));
     EXPECT_FALSE(after(ElectionOrder{}, OrderState::done)) << "Kafka has elected nobody";
     EXPECT_FALSE(after(MoveOrder{}, fail(ErrorKind::refused, "no")));
     EXPECT_TRUE(after(SetSettingsOrder{}, OrderState::done));
