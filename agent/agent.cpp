@@ -103,7 +103,7 @@ Agent::Agent(Inputs inputs)
           {.loop = loop_.get_executor(),
            .thread = collector_.thread(),
            .clock = clock_,
-           .identity = in_.identity,
+           .node = node_,
            .on_readings = [this](auto readings) { symptoms_.on_readings(std::move(readings)); }}),
       api_{node_,
            logs_,
@@ -122,7 +122,7 @@ Agent::Agent(Inputs inputs)
                net::co_spawn(loop_, upgrade_.begin(command), net::detached);
            },
            &collector_,
-           [this](std::chrono::seconds time) { canary_.run_for(time); },
+           [this](std::chrono::seconds time, bool judges) { watch_clients(time, judges); },
            [this] { return watch_.can_start_again(); },
            [this](std::string command, document::Document document) {
                return take_offer(std::move(command), std::move(document));
@@ -288,7 +288,7 @@ void Agent::on_hello(const init::Hello& hello) {
             life_.oom = OomBaseline(jvm.process.pid);
             health_.adopt(was_ready(node_.journal().history, jvm.process));
             node_.on_adopted(init, jvm);
-            look_after(jvm);
+            look_after(jvm, JvmAge::is_adopted);
             ask_heap();
             break;
         }
@@ -373,15 +373,15 @@ void Agent::on_started(const JvmRunning& jvm) {
     life_ = {.started_at = jvm.started_at, .oom = OomBaseline(jvm.process.pid)};
     logs_.forget_recent();
     api_.start_requests.is_by_operator = false;
-    look_after(jvm);
+    look_after(jvm, JvmAge::is_new);
     node_.on_jvm_started(jvm);
 }
 
-void Agent::look_after(const JvmRunning& jvm) {
+void Agent::look_after(const JvmRunning& jvm, JvmAge age) {
     secrets_.remember();
     watch_.start(jvm.process.pid);
     symptoms_.start(jvm.started_at);
-    jvm_watch_.start(jvm.process.pid);
+    jvm_watch_.start(jvm.process.pid, age);
 }
 
 void Agent::on_exited(const init::Exited& exited) {

@@ -111,7 +111,8 @@ class Agent {
     void look_back();
     void ask_heap();
     void on_started(const JvmRunning& jvm);
-    void look_after(const JvmRunning& jvm);
+    void look_after(const JvmRunning& jvm, JvmAge age);
+    void watch_clients(std::chrono::seconds time, bool judges_change);
     void on_exited(const init::Exited& exited);
     boost::asio::awaitable<void> deregister_broker();
     boost::asio::awaitable<void> fence_dead_broker();

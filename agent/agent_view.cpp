@@ -74,6 +74,13 @@ ProbeInput Agent::probes(const NodeReport& report) const {
             .broker_state = broker ? broker->state : ""};
 }
 
+void Agent::watch_clients(std::chrono::seconds time, bool judges_change) {
+    canary_.run_for(time);
+    if (judges_change) {
+        jvm_watch_.read_clients_often(time);
+    }
+}
+
 void Agent::look_back() {
     if (!before_.problem.empty()) {
         log(before_.problem);

@@ -63,6 +63,7 @@ class Coordinator {
         lost_users,
         leaks,
         slow_brokers,
+        canary,
         open_access,
         drains,
         revocations,

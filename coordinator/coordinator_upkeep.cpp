@@ -7,6 +7,7 @@
 #include "coordinator/api/operation_routes.hpp"
 #include "coordinator/coordinator.hpp"
 #include "coordinator/upkeep/backup_keeper.hpp"
+#include "coordinator/upkeep/canary_keeper.hpp"
 #include "coordinator/upkeep/certificate_keeper.hpp"
 #include "coordinator/upkeep/declarations_keeper.hpp"
 #include "coordinator/upkeep/healing_keeper.hpp"
@@ -79,6 +80,9 @@ void Coordinator::start_upkeep() {
                                          .book = std::as_const(operations_).book(),
                                          .departures = departures_,
                                          .administer = api_.administer}),
+                  rethrow_failure);
+    net::co_spawn(loop_,
+                  keep_canary(upkeep_parts(NoticesOf::canary), std::as_const(operations_).book()),
                   rethrow_failure);
     net::co_spawn(loop_, keep_open_access_notice(upkeep_parts(NoticesOf::open_access)),
                   rethrow_failure);

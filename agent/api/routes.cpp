@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <json/json.h>
 
+#include "agent/api/canary_routes.hpp"
 #include "agent/api/command_routes.hpp"
 #include "agent/api/controllers_route.hpp"
 #include "agent/api/document_route.hpp"
@@ -60,26 +61,6 @@ net::awaitable<Response> get_password_serials(ApiParts& parts, Request /*request
     });
 }
 
-// Keeps the canary running for so long from now on: who needs it asks again in time.
-net::awaitable<Response> post_canary(ApiParts& parts, Request request) {
-    constexpr std::int64_t kMost = 3600;
-    const auto body = parse_json(request.body);
-    const auto seconds = body ? JsonView(*body).integer("seconds") : std::unexpected(body.error());
-    if (!seconds) {
-        co_return http::error_response(seconds.error());
-    }
-    if (*seconds < 1 || *seconds > kMost) {
-        co_return http::error_response(
-            {ErrorKind::invalid, fmt::format("/seconds: must be from 1 to {}", kMost), {}});
-    }
-    if (parts.node.identity().role != ballast::Role::kafka) {
-        co_return http::error_response(
-            {ErrorKind::refused, "only brokers have a canary", "WRONG_ROLE"});
-    }
-    parts.run_canary(std::chrono::seconds{*seconds});
-    co_return http::json_response(to_json_value(parts.report()), 202);
-}
-
 net::awaitable<Result<Json::Value>> post_peers(ApiParts& parts, Request request) {
     CO_TRY(auto peers, parse_peers(request.body));
     CO_TRY_VOID(co_await parts.take_peers(std::move(peers)));
@@ -121,7 +102,6 @@ std::vector<http::Route> make_routes(ApiParts& parts) {
         {"GET", "/v1/events", Role::viewer, stream(parts, parts.events)},
         {"POST", "/v1/commands", Role::operator_, bind(parts, post_command)},
         {"GET", "/v1/commands/{id}", Role::viewer, bind(parts, get_command)},
-        {"POST", "/v1/canary", Role::operator_, bind(parts, post_canary)},
         {"GET", "/v1/members", Role::viewer, json_handler(parts, get_members)},
         json_route(parts, "POST", "/v1/members", post_members),
         json_route(parts, "DELETE", "/v1/controllers", delete_controllers),
@@ -141,7 +121,7 @@ std::vector<http::Route> make_routes(ApiParts& parts) {
     for (auto& more :
          {make_relay_routes(parts.node.identity()), make_jvm_routes(parts), parts.drains.routes(),
           parts.revocations.routes(), quorum_recovery_routes(parts), dynamic_settings_routes(parts),
-          replica_routes(parts)}) {
+          replica_routes(parts), canary_routes(parts)}) {
         routes.insert(routes.end(), more.begin(), more.end());
     }
     return parts.fence.guard(std::move(routes));

@@ -10,6 +10,7 @@
 #include "agent/api/drain_routes.hpp"
 #include "agent/api/revocation_copy.hpp"
 #include "agent/api/start_requests.hpp"
+#include "agent/canary/canary_prober.hpp"
 #include "agent/health/probe_answers.hpp"
 #include "agent/logs/log_store.hpp"
 #include "agent/metrics/agent_metrics.hpp"
@@ -42,7 +43,8 @@ struct ApiParts {
     // Begins to replace the agent; the outcome is marked in the journal.
     std::function<void(const Command&)> upgrade_agent;
     metrics::Collector* collector = nullptr;  // of the JVM's metrics; null: none are collected
-    std::function<void(std::chrono::seconds)> run_canary;  // for so long from now on
+    // For so long from now on. While a change is judged, the counters are read each second too.
+    std::function<void(std::chrono::seconds, bool judges_change)> run_canary;
     // Of the JVM that runs, looked at anew. Errors: those of RunningWatch.
     std::function<boost::asio::awaitable<Result<void>>()> can_start_again =
         []() -> boost::asio::awaitable<Result<void>> { co_return Result<void>{}; };
@@ -56,6 +58,7 @@ struct ApiParts {
     CoordinatorFence fence{folders, disk, clock};
     DrainRoutes drains{folders.state(), disk};
     RevocationCopy revocations{folders, node.identity(), disk};
+    CanaryProber prober{clock, log_readers, folders, node.identity()};
     bool is_terminating = false;  // Its pod or service has received a stop signal.
     StartRequests start_requests = {};
     std::map<std::string, WallTime> listener_certificates = {};  // Their expiry, by listener.

@@ -7,15 +7,13 @@
 #include <string_view>
 #include <system_error>
 
+#include "agent/canary/broker_access.hpp"
 #include "agent/canary/canary_topic.hpp"
-#include "agent/config/listener_security.hpp"
 #include "agent/facts/cluster_facts.hpp"
-#include "common/base/files.hpp"
-#include "common/base/properties.hpp"
-#include "common/base/text.hpp"
-#include "common/document/brokers_listeners.hpp"
+#include "common/cluster/replication_password.hpp"
 #include "common/kafka/broker_client.hpp"
 #include "common/kafka/canary_topic_name.hpp"
+#include "common/kafka/replication_factors.hpp"
 #include "common/kafka/topic_admin.hpp"
 #include "common/net/address.hpp"
 #include "common/net/run_here.hpp"
@@ -29,8 +27,6 @@ using std::chrono::seconds;
 constexpr milliseconds kLimit{2000};  // of each question: an agent that ends waits for it
 constexpr seconds kRetry{2};
 constexpr seconds kLookAfterTopic{10};
-// Often enough to see a wait of half a second; more of them are felt by a small machine.
-constexpr milliseconds kPeriod{200};
 constexpr seconds kRecent{10};
 constexpr seconds kKept{60};  // twice as long as a record may take
 
@@ -48,34 +44,6 @@ std::string in_words(std::string_view refusal) {
         "ACLs deny its writes ({}) because the brokers of this cluster do not authenticate; to "
         "enable it, grant User:ANONYMOUS Describe and Write on the topic {}",
         refusal, kafka::kCanaryTopic);
-}
-
-// By which a broker meets the others, as it was started.
-std::string listener_in_use(const NodeFolder& folders) {
-    const auto properties = read_file(folders.config() / file_name::kServerProperties).value_or("");
-    return parse_properties(properties)["inter.broker.listener.name"];
-}
-
-// How it does.
-struct Meeting {
-    std::string listener;  // Kafka's name
-    kafka::ClientSettings settings;
-};
-
-Result<Meeting> as_broker(const NodeFolder& folders, const NodeIdentity& identity) {
-    const auto properties = read_file(folders.config() / file_name::kServerProperties).value_or("");
-    auto listener = listener_in_use(folders);
-    std::string password;
-    if (replication_in(properties) == ReplicationSecurity::sasl) {
-        TRY(password, read_file(replication_password(folders)));
-    }
-    const auto has_tls = properties.contains(
-        fmt::format("listener.name.{}.ssl.truststore.location", to_lower(listener)));
-    const auto authority =
-        has_tls ? identity.secrets_dir / kOwnStore.authority : std::filesystem::path();
-    return Meeting{
-        .listener = std::move(listener),
-        .settings = kafka::broker_client(parse_replication_passwords(password).current, authority)};
 }
 
 }  // namespace
@@ -199,14 +167,14 @@ bool Canary::must_begin_anew() const {
 
 Result<Canary::Producer> Canary::open() try {
     password_serial_ = password_serial(replication_password(folders_));
-    TRY(const auto meeting, as_broker(folders_, identity_));
-    const auto& [listener, settings] = meeting;
-    listener_ = listener;
+    TRY(const auto access, read_broker_access(folders_, identity_));
+    const auto settings = kafka::broker_client(access.password, access.authority);
+    listener_ = access.listener;
     // Other brokers' addresses let it go on while this broker is down.
-    auto brokers = run_here(broker_addresses(identity_, listener, kLimit))
+    auto brokers = run_here(broker_addresses(identity_, listener_, kLimit))
                        .value_or(std::vector<std::string>());
     const auto registered = brokers.size();
-    brokers.insert(brokers.begin(), with_port(identity_.address, document::brokers_port(listener)));
+    brokers.insert(brokers.begin(), with_port(identity_.address, access.port));
     const auto bootstrap = fmt::format("{}", fmt::join(brokers, ","));
     TRY(auto admin, kafka::TopicAdmin::open(bootstrap, kLimit, settings));
     const auto topic = admin.read_topic(kafka::kCanaryTopic);
@@ -215,7 +183,9 @@ Result<Canary::Producer> Canary::open() try {
         return is_refusal(error.code) ? fail(ErrorKind::refused, in_words(error.code))
                                       : std::unexpected(error);
     }
-    const auto partition = topic ? partition_led_by(identity_.id, *topic) : -1;
+    // A partition with one replica would stall whenever its broker restarts.
+    const auto partition =
+        topic && kafka::replica_count(*topic) > 1 ? partition_led_by(identity_.id, *topic) : -1;
     // Also for a broker that was down when the topic was made, or came later: only the controller
     // can.
     const auto made =
@@ -232,7 +202,7 @@ Result<Canary::Producer> Canary::open() try {
         clock_,
         {.client = {.bootstrap = bootstrap, .topic = kafka::kCanaryTopic, .settings = settings},
          .partition = partition,
-         .schedule = {.start = clock_.steady(), .period = kPeriod},
+         .schedule = {.start = clock_.steady(), .period = kafka::kCanaryPeriod},
          .run = identity_.name,
          .keep = kKept});
 } catch (const std::system_error& error) {  // no thread can be started

@@ -9,6 +9,7 @@
 #include "common/kafka/canary_topic_name.hpp"
 #include "common/kafka/create_partitions.hpp"
 #include "common/kafka/create_topics.hpp"
+#include "common/kafka/delete_topics.hpp"
 #include "common/kafka/describe_configs.hpp"
 #include "common/kafka/own_changes.hpp"
 #include "common/kafka/replication_factors.hpp"
@@ -20,6 +21,7 @@ namespace net = boost::asio;
 
 constexpr const char* kFactorKey = "default.replication.factor";
 constexpr const char* kMinIsrKey = "min.insync.replicas";
+constexpr const char* kCordonedKey = "cordoned.log.dirs";
 constexpr std::int16_t kTopicExists = 36;
 constexpr std::int16_t kInvalidPartitions = 37;  // somebody else has added them
 constexpr std::int16_t kInvalidAssignment = 39;
@@ -44,15 +46,27 @@ Result<std::size_t> find_number(const std::vector<kafka::ResourceConfig>& config
     return fail(ErrorKind::refused, fmt::format("the broker did not report its {}", key));
 }
 
-// The broker's, but such that the canary's own topic never keeps a broker from being restarted.
+std::unexpected<Error> no_partition_while_cordoned() {
+    return fail(ErrorKind::refused, "the broker is cordoned, so it gets no canary partition");
+}
+
+// The broker's, but such that the canary can write while a broker restarts. A cordoned broker fails
+// here, because Kafka would count its attempts among the errors of clients.
 net::awaitable<Result<Defaults>> read_defaults(kafka::Exchange& exchange, std::int32_t broker,
                                                kafka::CallLimit limit) {
     kafka::DescribeConfigs request;
     request.resources.push_back({{kafka::ResourceType::broker, std::to_string(broker)},
-                                 std::vector<std::string>{kFactorKey, kMinIsrKey}});
+                                 std::vector<std::string>{kFactorKey, kMinIsrKey, kCordonedKey}});
     CO_TRY(const auto configs, co_await exchange.ask(kafka::ApiKey::describe_configs,
                                                      kafka::encode_describe_configs(request),
                                                      kafka::decode_describe_configs, limit));
+    for (const auto& config : configs) {
+        if (std::ranges::any_of(config.entries, [](const auto& entry) {
+                return entry.name == kCordonedKey && entry.value == "*";
+            })) {
+            co_return no_partition_while_cordoned();
+        }
+    }
     Defaults defaults;
     CO_TRY(defaults.replicas, find_number(configs, kFactorKey));
     CO_TRY(defaults.min_isr, find_number(configs, kMinIsrKey));
@@ -66,7 +80,13 @@ net::awaitable<Result<std::int16_t>> create(kafka::Exchange& exchange,
                                             kafka::CallLimit limit) {
     kafka::CreatableTopic topic{
         .name = kafka::kCanaryTopic,
-        .configs = {{"retention.ms", "3600000"}, {kMinIsrKey, std::to_string(min_isr)}}};
+        // No default of the brokers may reject the canary's records, or keep them.
+        .configs = {{"cleanup.policy", "delete"},
+                    {"max.message.bytes", "1048588"},
+                    {"message.timestamp.type", "LogAppendTime"},
+                    {"retention.ms", "3600000"},
+                    {"segment.ms", "3600000"},
+                    {kMinIsrKey, std::to_string(min_isr)}}};
     for (auto& replicas : partitions) {
         topic.assignments[static_cast<std::int32_t>(topic.assignments.size())] =
             std::move(replicas);
@@ -135,6 +155,15 @@ net::awaitable<Result<std::int16_t>> add_missing(kafka::Exchange& exchange,
     co_return co_await extend(exchange, topic.partitions.size(), std::move(missing), limit);
 }
 
+net::awaitable<Result<std::int16_t>> delete_canary_topic(kafka::Exchange& exchange,
+                                                         kafka::CallLimit limit) {
+    const kafka::DeleteTopics request{.names = {kafka::kCanaryTopic}, .timeout = limit.time};
+    CO_TRY(const auto body, approve_own(kafka::OwnPurpose::canary, request));
+    CO_TRY(const auto deleted, co_await exchange.ask(kafka::ApiKey::delete_topics, body,
+                                                     kafka::decode_delete_topics, limit));
+    co_return deleted.empty() ? std::int16_t{-1} : deleted.front().error;
+}
+
 Result<void> judge_answer(std::int16_t error) {
     if (error == 0 || error == kTopicExists || error == kInvalidPartitions) {
         return {};
@@ -184,24 +213,29 @@ std::vector<Replicas> missing_partitions(std::vector<kafka::Broker> brokers,
 }
 
 net::awaitable<Result<void>> make_canary_topic(BrokerLogin login, std::int32_t broker,
-                                               std::chrono::milliseconds limit) {
+                                               std::chrono::milliseconds limit,
+                                               bool is_only_broker) {
     CO_TRY(auto connection, co_await log_in(std::move(login), "ballast-canary", limit));
     CO_TRY(auto metadata, co_await connection.metadata({.names = {kafka::kCanaryTopic}}, limit));
     const kafka::CallLimit call{.time = limit};
     const auto topic = metadata.topics.empty() ? kafka::Topic() : std::move(metadata.topics[0]);
-    Defaults wanted;
-    if (topic.partitions.empty()) {
-        CO_TRY(wanted, co_await read_defaults(connection.exchange(), broker, call));
-    } else {  // Kafka takes a further partition only with as many replicas as the first one has
-        wanted.replicas = static_cast<std::size_t>(kafka::replica_count(topic));
-    }
     auto& exchange = connection.exchange();
+    CO_TRY(auto wanted, co_await read_defaults(exchange, broker, call));
+    if (!topic.partitions.empty()) {
+        // Kafka takes a further partition only with as many replicas as the first one has.
+        wanted.replicas = static_cast<std::size_t>(kafka::replica_count(topic));
+        if (wanted.replicas == 1 && metadata.brokers.size() > 1) {
+            CO_TRY(const auto error, co_await delete_canary_topic(exchange, call));
+            co_return judge_answer(error);
+        }
+    } else if (is_only_broker) {
+        wanted = {.replicas = 1, .min_isr = 1};
+    }
     CO_TRY(auto error, co_await add_missing(exchange, metadata.brokers, topic, wanted, call));
     if (error == kInvalidAssignment) {
         CO_TRY(auto usable, co_await without_cordoned(exchange, std::move(metadata.brokers), call));
         if (std::ranges::count(usable, broker, &kafka::Broker::id) == 0) {
-            co_return fail(ErrorKind::refused,
-                           "the broker is cordoned, so it gets no canary partition");
+            co_return no_partition_while_cordoned();
         }
         CO_TRY(error, co_await add_missing(exchange, std::move(usable), topic, wanted, call));
     }

@@ -26,7 +26,10 @@ std::int32_t partition_led_by(std::int32_t broker, const kafka::Topic& topic);
 // Makes the topic, or what it lacks, with the cluster's default replication factor and minimum ISR
 // and a retention of 1 h. Done also where somebody else was faster. Errors: as log_in(), and
 // refused: with ZooKeeper only the controller does it (NOT_CONTROLLER).
+// The topic of a cluster's only broker has one replica. Kafka cannot extend it with more, so it is
+// deleted once there is another broker, and the next call creates it.
 boost::asio::awaitable<Result<void>> make_canary_topic(BrokerLogin login, std::int32_t broker,
-                                                       std::chrono::milliseconds limit);
+                                                       std::chrono::milliseconds limit,
+                                                       bool is_only_broker = false);
 
 }  // namespace ballast::agent

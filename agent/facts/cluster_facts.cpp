@@ -9,6 +9,7 @@
 #include "agent/relay/zookeeper_login.hpp"
 #include "common/base/clock.hpp"
 #include "common/base/time_left.hpp"
+#include "common/kafka/canary_topic_name.hpp"
 
 namespace ballast::agent {
 namespace {
@@ -103,6 +104,8 @@ net::awaitable<Result<void>> ask_replicas(zookeeper::Session& session, int broke
                                           const std::set<std::string>& logs, SteadyTime until,
                                           ClusterFacts& facts) {
     CO_TRY(auto partitions, co_await partitions_of(session, broker, until));
+    std::erase_if(partitions,
+                  [](const auto& one) { return kafka::is_canary_partition(name_of(one)); });
     facts.replicas = partitions.size();
     std::erase_if(partitions, [&](const auto& one) { return logs.contains(name_of(one)); });
     std::vector<std::string> paths;

@@ -24,6 +24,7 @@ constexpr std::array kBroker{
     Row{"kafka.server:type=KafkaRequestHandlerPool,name=RequestHandlerAvgIdlePercent",
         "OneMinuteRate"},
     Row{"kafka.server:type=ReplicaManager,name=AtMinIsrPartitionCount", "Value"},
+    Row{"kafka.server:type=ReplicaManager,name=LeaderCount", "Value"},
 };
 
 constexpr std::array kControllerRows{
@@ -113,6 +114,7 @@ BrokerFigures broker_figures(std::span<const jmx::BeanReading> readings) {
     out.offline_log_dirs = integer(4);
     out.request_handler_idle = value_of<double>(readings, 5, kBroker[5].attribute);
     out.at_min_isr = integer(6);
+    out.leaders = integer(7);
     return out;
 }
 

@@ -21,6 +21,7 @@
 #include "common/base/properties.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/partition_name.hpp"
+#include "common/kafka/canary_topic_name.hpp"
 #include "common/kafka/first_snapshot.hpp"
 #include "common/kafka/metadata_copy.hpp"
 
@@ -144,7 +145,9 @@ Result<kafka::Uuid> parse_directory_id(std::string text) {
 }
 
 std::set<std::string> partitions_in(const fs::path& dir) {
-    return logs_in(std::array{DirFacts{.path = dir}});
+    auto logs = logs_in(std::array{DirFacts{.path = dir}});
+    std::erase_if(logs, kafka::is_canary_partition);
+    return logs;
 }
 
 // A recovery raises the leader epoch of every partition to at least its own epoch.

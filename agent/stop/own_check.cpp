@@ -17,6 +17,7 @@
 #include "common/cluster/cluster_nodes.hpp"
 #include "common/document/pools.hpp"
 #include "common/http/client.hpp"
+#include "common/kafka/canary_topic_name.hpp"
 #include "common/net/answers_within.hpp"
 #include "common/tls/node_files.hpp"
 
@@ -134,7 +135,7 @@ std::string find_needing_partition(const kafka::Metadata& metadata, const OwnChe
         for (const auto& partition : topic.partitions) {
             const auto in_sync =
                 std::ranges::count_if(partition.isr, [&](int id) { return serving.contains(id); });
-            if (in_sync < std::ssize(partition.replicas) &&
+            if (in_sync < std::ssize(partition.replicas) && topic.name != kafka::kCanaryTopic &&
                 std::ranges::count(partition.isr, facts.id) > 0) {
                 return fmt::format("{}-{} has only {} of {} replicas in sync", topic.name,
                                    partition.index, in_sync, partition.replicas.size());

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/base/text.hpp"
+
 namespace ballast::agent {
 namespace {
 
@@ -88,6 +90,10 @@ void ClientHistory::add(const ClientCounts& counts) {
         note_rise(rejections_, agent_api::kMostErrorDetails, {.error = error, .rejection = who},
                   count, counts);
     }
+    for (const auto& [error, count] : std::exchange(closed_, {})) {
+        note_rise(errors_, kMostErrors, {agent_api::kConnect, error}, count, counts);
+    }
+    traffic_ = counts.traffic;
     if (counts.throttled) {
         note_throttled(*counts.throttled, counts);
     }
@@ -108,6 +114,26 @@ void ClientHistory::add_log_message(std::string_view message, SteadyTime now) {
     if (const auto who = agent_api::parse_rejection(message);
         who && (logged_.size() < agent_api::kMostErrorDetails || logged_.contains(*who))) {
         ++logged_[*who];
+    }
+    if (message.contains("address already has the configured maximum of")) {
+        ++closed_[agent_api::kTooManyConnections];
+    }
+}
+
+// Kafka takes the first four bytes of TLS, text or a PROXY header on a plaintext port for a size
+// too, which is above 160 MiB.
+void ClientHistory::add_warning(std::string_view message, std::string_view stack) {
+    constexpr std::string_view kSize = "InvalidReceiveException: Invalid receive (size = ";
+    constexpr std::int64_t kLargestRequest = 0x0A000000;
+    const auto at =
+        message.contains("; closing connection") ? stack.find(kSize) : std::string::npos;
+    if (at == std::string_view::npos) {
+        return;
+    }
+    const auto rest = stack.substr(at + kSize.size());
+    if (const auto size = parse_integer(rest.substr(0, rest.find(' ')));
+        size && *size > 0 && *size < kLargestRequest) {
+        ++closed_[agent_api::kRequestTooLarge];
     }
 }
 
@@ -134,7 +160,7 @@ std::optional<agent_api::ClientErrors> ClientHistory::report(SteadyTime now) con
     if (readings_ == 0 || now - read_ > kCountsStayValid) {
         return std::nullopt;
     }
-    agent_api::ClientErrors out{.reading = readings_};
+    agent_api::ClientErrors out{.reading = readings_, .traffic = traffic_};
     for (const auto* const table : {&errors_, &topics_, &rejections_}) {
         for (const auto& [counter, rising] : *table) {
             auto& error = out.errors.emplace_back(rising.error);

@@ -31,6 +31,7 @@ struct ClientCounts {
     std::map<ErrorCounter, std::int64_t> rises = {};  // since the previous reading
     // All clients that are throttled now, if they were read this time.
     std::optional<std::vector<agent_api::ThrottledClient>> throttled = {};
+    std::optional<agent_api::ClientTraffic> traffic = {};
 };
 
 // Its memory and its report are bounded.
@@ -43,6 +44,7 @@ class ClientHistory {
 
     void add(const ClientCounts& counts);
     void add_log_message(std::string_view message, SteadyTime now);
+    void add_warning(std::string_view message, std::string_view stack);
     // The first few that have just rejected a batch as too large, and their max.message.bytes.
     std::vector<std::string> topics_with_large_batches() const;
     void set_batch_limit(const std::string& topic, std::optional<std::int64_t> bytes);
@@ -69,6 +71,8 @@ class ClientHistory {
     std::map<std::tuple<std::string, std::string, std::string>, Throttled> throttled_;
     Risings rejections_;
     std::map<agent_api::Rejection, std::int64_t> logged_;  // since the last reading
+    std::map<std::string, std::int64_t> closed_;           // likewise, by error
+    std::optional<agent_api::ClientTraffic> traffic_;
     std::map<std::string, std::pair<agent_api::Rebalancing, SteadyTime>> groups_;
 
     static void note_rise(Risings& table, std::size_t most, const ErrorCounter& counter,

@@ -7,6 +7,7 @@
 
 #include "agent/symptoms/gauge_reader.hpp"
 #include "common/agent_api/error_table.hpp"
+#include "common/document/brokers_listeners.hpp"
 
 namespace ballast::agent {
 namespace {
@@ -40,6 +41,14 @@ SteadyTime::duration search_pause(std::size_t beans) {
 }
 
 }  // namespace
+
+ClientReader::ClientReader(jmx::JmxClient& client, const Clock& clock, bool counts_from_zero)
+    : client_(client), clock_(clock) {
+    errors_.has_baseline = logins_.has_baseline = counts_from_zero;
+    for (auto& meter : meters_) {
+        meter.total.has_baseline = meter.topics.has_baseline = counts_from_zero;
+    }
+}
 
 std::vector<std::int64_t> ClientReader::Counters::update(const Beans& beans, const Numbers& values,
                                                          bool is_all) {
@@ -89,6 +98,10 @@ awaitable<Result<ClientReader::Numbers>> ClientReader::read_numbers(const Beans&
 
 awaitable<Result<void>> ClientReader::read_errors(ClientCounts& counts) {
     CO_TRY(auto beans, co_await find("kafka.network:type=RequestMetrics,name=ErrorsPerSec,*"));
+    commit_beans_.clear();
+    std::ranges::copy_if(beans, std::back_inserter(commit_beans_), [](const auto& bean) {
+        return tag_of(bean, "error") == "NONE" && agent_api::is_commit(tag_of(bean, "request"));
+    });
     std::erase_if(beans, [](const jmx::ObjectName& bean) {
         return agent_api::classify_error(tag_of(bean, "request"), tag_of(bean, "error")) ==
                agent_api::ErrorClass::routine;
@@ -108,7 +121,10 @@ awaitable<Result<void>> ClientReader::read_logins(ClientCounts& counts) {
                co_await find("kafka.server:type=socket-server-metrics,networkProcessor=*,*"));
         // The beans for each client software and cipher have more tags, and lack the counter.
         std::erase_if(login_beans_, [](const auto& bean) { return bean.properties.size() != 3; });
-        next_login_search_ = counts.at + 2min;
+        // A starting broker has not opened its listeners yet.
+        const bool is_open = std::ranges::any_of(
+            login_beans_, [](const auto& bean) { return tag_of(bean, "listener") == "AGENT"; });
+        next_login_search_ = counts.at + (is_open ? 2min : 0min);
     }
     CO_TRY(const auto values, co_await read_numbers(login_beans_, "failed-authentication-total"));
     const auto rises = logins_.update(login_beans_, values, true);
@@ -210,8 +226,54 @@ awaitable<Result<void>> ClientReader::read_throttled(ClientCounts& counts) {
     co_return Result<void>();
 }
 
+// At rest, the writes are read only so that their rates are known when a change begins.
+awaitable<Result<void>> ClientReader::read_writes(SteadyTime now, bool is_awaited) {
+    const auto pause = search_pause(2 * written_topics_);
+    if (now - writes_read_ < (is_awaited ? pause / 100 : 14s + pause)) {
+        co_return Result<void>();
+    }
+    writes_read_ = now;
+    constexpr std::string_view kMeter = "kafka.server:type=BrokerTopicMetrics,name=";
+    CO_TRY(auto beans, co_await find(fmt::format("{}TotalProduceRequestsPerSec,topic=*", kMeter)));
+    const auto count = written_topics_ = beans.size();
+    for (std::size_t i = 0; i < count; ++i) {
+        CO_TRY(auto of_bytes, jmx::parse_object_name(fmt::format("{}BytesInPerSec,topic={}", kMeter,
+                                                                 tag_of(beans[i], "topic"))));
+        beans.push_back(std::move(of_bytes));
+    }
+    CO_TRY(const auto values, co_await read_numbers(beans, "Count"));
+    std::vector<agent_api::TopicWrites> topics;
+    for (std::size_t i = 0; i < count; ++i) {
+        topics.push_back({.topic = tag_of(beans[i], "topic"),
+                          .requests = std::llround(values[i].value_or(0)),
+                          .bytes = std::llround(values[count + i].value_or(0))});
+    }
+    rates_.add(std::move(topics), now, traffic_);
+    traffic_.is_complete = traffic_.is_complete && count < kMostBeans;
+    co_return Result<void>();
+}
+
+awaitable<Result<void>> ClientReader::read_successes() {
+    const auto sum = [](const Numbers& values) {
+        double total = 0;
+        for (const auto& value : values) {
+            total += value.value_or(0);
+        }
+        return std::llround(total);
+    };
+    CO_TRY(const auto commits, co_await read_numbers(commit_beans_, "Count"));
+    traffic_.commits = sum(commits);
+    auto of_clients = login_beans_;
+    std::erase_if(of_clients, [](const jmx::ObjectName& bean) {
+        return document::is_own_listener(tag_of(bean, "listener"));
+    });
+    CO_TRY(const auto logins, co_await read_numbers(of_clients, "successful-authentication-total"));
+    traffic_.logins = sum(logins);
+    co_return Result<void>();
+}
+
 // A part that fails keeps its last values, so the next reading has its rises.
-awaitable<std::optional<ClientCounts>> ClientReader::read() {
+awaitable<std::optional<ClientCounts>> ClientReader::read(bool with_traffic) {
     ClientCounts counts{.at = clock_.steady(), .wall = clock_.wall()};
     if (!co_await read_errors(counts)) {
         co_return std::nullopt;
@@ -221,6 +283,12 @@ awaitable<std::optional<ClientCounts>> ClientReader::read() {
         (void)co_await read_topics(meter, counts);
     }
     (void)co_await read_throttled(counts);
+    const auto writes = co_await read_writes(counts.at, with_traffic);
+    if (writes && with_traffic) {
+        if (const auto read = co_await read_successes()) {
+            counts.traffic = traffic_;
+        }
+    }
     co_return counts;
 }
 

@@ -11,6 +11,7 @@
 
 #include "agent/jmx/jmx_client.hpp"
 #include "agent/symptoms/client_history.hpp"
+#include "agent/symptoms/write_rates.hpp"
 
 namespace ballast::agent {
 
@@ -20,10 +21,11 @@ class ClientReader {
     // Of each kind, for topics and for clients.
     static constexpr std::size_t kMostBeans = 10'000;
 
-    ClientReader(jmx::JmxClient& client, const Clock& clock) : client_(client), clock_(clock) {}
+    // Without `counts_from_zero`, the first reading has no rises.
+    ClientReader(jmx::JmxClient& client, const Clock& clock, bool counts_from_zero);
 
-    // The first reading has no rises. There is none if the JVM does not answer.
-    boost::asio::awaitable<std::optional<ClientCounts>> read();
+    // There is no reading if the JVM does not answer.
+    boost::asio::awaitable<std::optional<ClientCounts>> read(bool with_traffic);
 
   private:
     using Beans = std::vector<jmx::ObjectName>;
@@ -57,6 +59,11 @@ class ClientReader {
                                        {"BytesRejectedPerSec", agent_api::kBatchTooLarge}}};
     std::map<std::string, SteadyTime> delayed_;  // when each quota last held back a request
     SteadyTime next_throttle_search_{};
+    WriteRates rates_;
+    agent_api::ClientTraffic traffic_;
+    SteadyTime writes_read_{};
+    std::size_t written_topics_ = 0;
+    Beans commit_beans_;
 
     boost::asio::awaitable<Result<Beans>> find(std::string pattern);
     boost::asio::awaitable<Result<Numbers>> read_numbers(const Beans& beans, std::string attribute);
@@ -64,6 +71,8 @@ class ClientReader {
     boost::asio::awaitable<Result<void>> read_logins(ClientCounts& counts);
     boost::asio::awaitable<Result<void>> read_topics(TopicMeter& meter, ClientCounts& counts);
     boost::asio::awaitable<Result<void>> read_throttled(ClientCounts& counts);
+    boost::asio::awaitable<Result<void>> read_writes(SteadyTime now, bool is_awaited);
+    boost::asio::awaitable<Result<void>> read_successes();
 };
 
 }  // namespace ballast::agent

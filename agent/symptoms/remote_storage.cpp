@@ -1,10 +1,28 @@
 #include "agent/symptoms/remote_storage.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 
+#include "common/base/text.hpp"
 #include "common/base/units.hpp"
 
 namespace ballast::agent {
+namespace {
+
+// Kafka tries an upload again every 30 s by default.
+constexpr std::chrono::minutes kUploadRetriesEnd{2};
+
+std::vector<std::string_view> list_after(std::string_view message, std::string_view mark) {
+    const auto at = message.find(mark);
+    const auto rest = at == std::string_view::npos ? "" : message.substr(at + mark.size());
+    auto names = split(rest.substr(0, rest.find(']')), ',');
+    std::ranges::transform(names, names.begin(), [](auto name) { return trim(name); });
+    std::erase(names, "");
+    return names;
+}
+
+}  // namespace
 
 void RemoteStorageHistory::add_log_message(std::string_view message, SteadyTime now) {
     if (message.starts_with("Successfully configured topic-based RLMM")) {
@@ -15,8 +33,52 @@ void RemoteStorageHistory::add_log_message(std::string_view message, SteadyTime 
         notified_ = now;
     } else if (message.starts_with("Initialized for all the ")) {
         has_loaded_ = has_loaded_ || message.contains(" assigned user-partitions");
-    } else if (message.starts_with("Updating assignments for partitions added: [] and removed")) {
-        notified_.reset();  // Without partitions, Kafka never says that it has loaded them.
+        unloaded_.clear();
+    } else if (!has_loaded_ && message.starts_with("Updating assignments for partitions added")) {
+        for (const auto name : list_after(message, "added: [")) {
+            unloaded_.emplace(name);
+        }
+        const auto removed = list_after(message, "removed: [");
+        for (const auto name : removed) {
+            unloaded_.erase(std::string(name));
+        }
+        // Without partitions, Kafka never says that it has loaded them.
+        notified_ = !removed.empty() && unloaded_.empty() ? std::nullopt : notified_;
+    } else if (message.contains("Copy failed with retriable error for segment")) {
+        retrying_since_ = now - retried_ > kUploadRetriesEnd ? now : retrying_since_.value_or(now);
+        retried_ = now;
+    }
+}
+
+void RemoteStorageHistory::add_error(std::string_view logger, std::string_view message) {
+    has_index_stopped_ =
+        has_index_stopped_ || (logger.ends_with("ConsumerTask") &&
+                               message.starts_with("Error occurred while processing the records"));
+}
+
+void RemoteStorageHistory::append_failures(std::vector<agent_api::Symptom>& found,
+                                           std::string_view node, SteadyTime now) const {
+    if (has_index_stopped_) {
+        found.push_back(
+            {.code = "REMOTE_INDEX_STOPPED",
+             .severity = agent_api::kWarning,
+             .reason = "the broker has stopped reading the index of tiered storage after an error, "
+                       "so it cannot upload segments, or read those that other brokers upload",
+             .next_step = fmt::format(
+                 "fix the cause that `ballast logs {0} --level ERROR --grep 'processing the "
+                 "records'` shows, then run `ballast roll --node {0}`; only a restart ends this",
+                 node)});
+    }
+    if (retrying_since_ && retried_ - *retrying_since_ >= std::chrono::minutes{1} &&
+        now - retried_ <= kUploadRetriesEnd &&
+        std::ranges::count(found, agent_api::kRemoteUploadsBehind, &agent_api::Symptom::code) ==
+            0) {
+        found.push_back(
+            {.code = agent_api::kRemoteUploadsBehind,
+             .severity = agent_api::kWarning,
+             .reason = "uploads to tiered storage keep failing with a retriable error, so the "
+                       "broker keeps these segments on its disk",
+             .next_step = "check that the remote storage answers; Kafka catches up by itself"});
     }
 }
 

@@ -3,7 +3,9 @@
 
 #include <deque>
 #include <optional>
+#include <set>
 #include <span>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -15,6 +17,11 @@ namespace ballast::agent {
 class RemoteStorageHistory {
   public:
     void add_log_message(std::string_view message, SteadyTime now);
+    void add_error(std::string_view logger, std::string_view message);
+
+    // Appends the failures that Kafka only logs.
+    void append_failures(std::vector<agent_api::Symptom>& found, std::string_view node,
+                         SteadyTime now) const;
 
     // A started broker is in sync before it has read the index of its remote segments, and until
     // then it fails reads of them. Kafka has no gauge or request for that, only INFO lines.
@@ -36,7 +43,11 @@ class RemoteStorageHistory {
     std::optional<SteadyTime> notified_;  // of its first tiered partition
     bool has_connected_ = false;
     bool has_loaded_ = false;
-    std::deque<FreeSpace> free_;  // oldest first
+    bool has_index_stopped_ = false;
+    std::set<std::string, std::less<>> unloaded_;  // the tiered partitions, until they are loaded
+    std::optional<SteadyTime> retrying_since_;     // Uploads have failed since then,
+    SteadyTime retried_{};                         // and last then.
+    std::deque<FreeSpace> free_;                   // oldest first
 
     std::optional<std::chrono::seconds> time_left() const;
 };

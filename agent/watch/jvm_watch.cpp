@@ -22,21 +22,29 @@ constexpr std::chrono::seconds kPeriod{5};
 constexpr std::chrono::seconds kMigrationPeriod{1};  // its gates wait for these figures
 // The first JMX connection costs a JVM 100 ms of its CPU time: not while it starts.
 constexpr std::chrono::seconds kFirst{10};
+constexpr std::chrono::seconds kClientsPeriod{1};
+constexpr std::chrono::milliseconds kServingPoll{100};
 
 // Asks one JVM; used by one coroutine at a time.
 class Asker {
   public:
-    Asker(const JvmWatch::Parts& parts, pid_t jvm)
+    Asker(const JvmWatch::Parts& parts, pid_t jvm, JvmAge age)
         : clock_(parts.clock),
-          target_(probe_target(parts.identity)),
+          target_(probe_target(parts.node.identity())),
           client_(parts.thread.get_executor(), jmx::LocalJvm{jvm}),
           gauge_reader_(client_, clock_),
-          client_reader_(client_, clock_) {}
+          client_reader_(client_, clock_, age == JvmAge::is_new) {}
 
     // Those of the last look, which has ended.
     JvmReadings take_readings() { return std::exchange(readings_, {}); }
 
-    static net::awaitable<JvmFigures> look(std::shared_ptr<Asker> self) {
+    static net::awaitable<JvmFigures> look_at_clients(std::shared_ptr<Asker> self,
+                                                      JvmFigures last) {
+        self->readings_.clients = co_await self->client_reader_.read(true);
+        co_return last;
+    }
+
+    static net::awaitable<JvmFigures> look(std::shared_ptr<Asker> self, bool judges_change) {
         JvmFigures figures;
         if (self->target_.role == Role::zookeeper) {
             if (auto status = co_await ask_zookeeper(own_address(self->target_.address),
@@ -50,7 +58,7 @@ class Asker {
         } else if (const auto readings = co_await self->client_.read(broker_requests(), kLimit)) {
             figures.broker = broker_figures(*readings);
             self->readings_.gauges = co_await self->gauge_reader_.read();
-            self->readings_.clients = co_await self->client_reader_.read();
+            self->readings_.clients = co_await self->client_reader_.read(judges_change);
         }
         if (self->target_.role != Role::zookeeper) {
             if (const auto raft = co_await self->client_.read({voter_request()}, kLimit)) {
@@ -85,6 +93,10 @@ struct JvmWatch::State : std::enable_shared_from_this<State> {
     net::steady_timer timer;
     std::shared_ptr<Asker> asker;  // null: no JVM runs
     JvmFigures figures;
+    SteadyTime next_look{};     // at everything
+    SteadyTime clients_read{};  // when the last reading began
+    SteadyTime often_until{};
+    bool is_looking = false;
 
     explicit State(Parts given) : parts(std::move(given)), timer(parts.loop) {}
 
@@ -93,31 +105,53 @@ struct JvmWatch::State : std::enable_shared_from_this<State> {
         return state == "PRE_MIGRATION" || state == "MIGRATION" ? kMigrationPeriod : kPeriod;
     }
 
-    void wait(std::chrono::seconds pause) {
-        timer.expires_after(pause);
+    void go_on() {
+        if (!asker || is_looking) {
+            return;
+        }
+        const auto now = parts.clock.steady();
+        const bool is_often = now < often_until;
+        const bool serves = parts.node.served();
+        if (now >= next_look || (is_often && serves && now >= clients_read + kClientsPeriod)) {
+            look(now, is_often);
+            return;
+        }
+        const auto soon = serves ? clients_read + kClientsPeriod : now + kServingPoll;
+        timer.expires_after((is_often ? std::min(soon, next_look) : next_look) - now);
         timer.async_wait([self = shared_from_this()](boost::system::error_code error) {
-            if (!error && self->asker) {
-                self->look();
+            if (!error) {
+                self->go_on();
             }
         });
     }
 
-    void look() {
-        net::co_spawn(parts.thread, Asker::look(asker),
-                      [self = shared_from_this(), of = asker](const std::exception_ptr& failure,
+    void look(SteadyTime now, bool is_often) {
+        const bool is_whole = now >= next_look;
+        is_looking = true;
+        clients_read = now;
+        net::co_spawn(
+            parts.thread,
+            is_whole ? Asker::look(asker, is_often) : Asker::look_at_clients(asker, figures),
+            [self = shared_from_this(), of = asker, is_whole](const std::exception_ptr& failure,
                                                               JvmFigures found) mutable {
-                          if (failure) {
-                              found = {};
-                          }
-                          net::post(self->parts.loop,
-                                    [self, of = std::move(of), found = std::move(found)]() mutable {
-                                        if (self->asker == of) {
-                                            self->figures = std::move(found);
-                                            self->parts.on_readings(of->take_readings());
-                                            self->wait(self->period());
-                                        }
-                                    });
-                      });
+                if (failure) {
+                    found = {};
+                }
+                net::post(self->parts.loop,
+                          [self, of = std::move(of), is_whole, found = std::move(found)]() mutable {
+                              if (self->asker == of) {
+                                  self->end_look(std::move(found), is_whole);
+                              }
+                          });
+            });
+    }
+
+    void end_look(JvmFigures found, bool is_whole) {
+        is_looking = false;
+        figures = std::move(found);
+        next_look = is_whole ? parts.clock.steady() + period() : next_look;
+        parts.on_readings(asker->take_readings());
+        go_on();
     }
 };
 
@@ -127,10 +161,20 @@ JvmWatch::~JvmWatch() {
     stop();
 }
 
-void JvmWatch::start(pid_t jvm) {
+void JvmWatch::start(pid_t jvm, JvmAge age) {
     state_->figures = {};
-    state_->asker = std::make_shared<Asker>(state_->parts, jvm);
-    state_->wait(kFirst);
+    state_->asker = std::make_shared<Asker>(state_->parts, jvm, age);
+    state_->is_looking = false;
+    state_->next_look = state_->parts.clock.steady() + kFirst;
+    state_->go_on();
+}
+
+void JvmWatch::read_clients_often(std::chrono::seconds time) {
+    const auto now = state_->parts.clock.steady();
+    if (std::exchange(state_->often_until, now + time) <= now) {
+        state_->clients_read = {};
+    }
+    state_->go_on();
 }
 
 void JvmWatch::stop() {

@@ -15,6 +15,7 @@
 #include "agent/symptoms/connections.hpp"
 #include "agent/symptoms/cpu_shortage.hpp"
 #include "agent/symptoms/disk_probes.hpp"
+#include "agent/symptoms/early_expiry.hpp"
 #include "agent/symptoms/remote_storage.hpp"
 #include "common/base/files.hpp"
 #include "common/base/properties.hpp"
@@ -103,6 +104,7 @@ struct SymptomWatch::State : std::enable_shared_from_this<State> {
         VoterHistory voter = {};
         CpuHistory cpu = {};
         RemoteStorageHistory remote = {};
+        EarlyExpiry expiry = {};
         SteadyTime next_cpu_reading{};
         std::vector<agent_api::Symptom> of_connections = {};
         SteadyTime next_check{};
@@ -223,6 +225,8 @@ struct SymptomWatch::State : std::enable_shared_from_this<State> {
         std::ranges::copy(jvm->of_connections, std::back_inserter(next.found));
         std::ranges::move(jvm->gauges.symptoms(node, log, now), std::back_inserter(next.found));
         log.append_symptoms(next.found, node, now);
+        jvm->remote.append_failures(next.found, node.name, now);
+        jvm->expiry.append_symptoms(next.found, now);
         if (auto symptom = jvm->voter.symptom(jvm->controller_ports.used, now)) {
             next.found.push_back(*std::move(symptom));
         }
@@ -282,9 +286,17 @@ void SymptomWatch::stop() {
 void SymptomWatch::on_entry(const LogEntry& entry) {
     const auto now = state_->parts.clock.steady();
     state_->log.add(entry, now);
-    if (state_->jvm && entry.level == LogLevel::info) {
+    if (!state_->jvm) {
+        return;
+    }
+    if (entry.level == LogLevel::info) {
         state_->jvm->clients.add_log_message(entry.message, now);
         state_->jvm->remote.add_log_message(entry.message, now);
+        state_->jvm->expiry.add_log_message(entry.message, now);
+    } else if (entry.level == LogLevel::warn) {
+        state_->jvm->clients.add_warning(entry.message, entry.stack);
+    } else if (entry.level == LogLevel::error) {
+        state_->jvm->remote.add_error(entry.logger, entry.message);
     }
 }
 
@@ -299,6 +311,9 @@ void SymptomWatch::on_readings(JvmReadings readings) {
     }
     if (readings.voter) {
         jvm->voter.add(*readings.voter, state_->parts.clock.steady());
+    }
+    if (readings.clients && readings.clients->traffic) {
+        state_->gather();  // An operation waits for this reading.
     }
 }
 

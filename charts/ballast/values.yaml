@@ -86,6 +86,7 @@ controllers:
   topologySpreadConstraints: []
 
 logging: {level: INFO, format: text}  # format is text or json
+canary: {}  # {enabled: false} stops the probes of each broker
 healing: {}  # {deadBrokerAfter: 30m} re-replicates the partitions of one dead broker
 
 # authorization: {superUsers: [admin], allowEveryoneIfNoAclFound: false}

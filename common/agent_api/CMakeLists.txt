@@ -1,6 +1,6 @@
 ballast_library(agent_messages
-  SOURCES client_errors.cpp command.cpp dynamic_settings.cpp node_report.cpp quorum_recovery.cpp
-    scram_records.cpp stop_purpose.cpp
+  SOURCES canary_probe.cpp client_errors.cpp command.cpp dynamic_settings.cpp node_report.cpp
+    quorum_recovery.cpp scram_records.cpp stop_purpose.cpp
   FAST error_table.cpp
   DEPS ballast_base ballast_zookeeper)
 ballast_library(agent_client

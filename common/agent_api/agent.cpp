@@ -52,10 +52,11 @@ net::awaitable<Result<CommandState>> ask_command(Agent& agent, std::string id, m
 }
 
 net::awaitable<Result<std::string>> run_canary(Agent& agent, std::chrono::seconds lease,
-                                               milliseconds limit) {
+                                               bool judges_change, milliseconds limit) {
     co_return co_await agent.ask({.method = "POST",
                                   .target = "/v1/canary",
-                                  .body = fmt::format(R"({{"seconds":{}}})", lease.count()),
+                                  .body = fmt::format(R"({{"seconds":{},"judges_change":{}}})",
+                                                      lease.count(), judges_change),
                                   .only_reads = true},
                                  limit);
 }

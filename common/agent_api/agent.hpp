@@ -51,8 +51,10 @@ boost::asio::awaitable<Result<void>> offer_document(Agent& agent, std::string co
 // What became of a command. Errors also: not_found.
 boost::asio::awaitable<Result<CommandState>> ask_command(Agent& agent, std::string id,
                                                          std::chrono::milliseconds limit);
-// For so long from now on the node's report says what clients feel.
+// For so long from now on the node's report says what clients feel. With `judges_change`, it
+// has the counters of client errors and of writes from the last second.
 boost::asio::awaitable<Result<std::string>> run_canary(Agent& agent, std::chrono::seconds lease,
+                                                       bool judges_change,
                                                        std::chrono::milliseconds limit);
 // A frame to the agent's broker and its answer, as kafka::FrameChannel::raw(). What only reads may
 // be sent once more, as above.

@@ -17,6 +17,10 @@ inline constexpr const char* kLoginFailed = "AUTHENTICATION_FAILED";  // of a li
 inline constexpr const char* kBatchTooLarge = "BYTES_REJECTED";       // of a topic
 inline constexpr const char* kRequestFailed = "FAILED";               // of a topic
 inline constexpr const char* kLogin = "Login";
+// Kafka only logs these two, and closes the connection without an answer.
+inline constexpr const char* kConnect = "Connection";
+inline constexpr const char* kRequestTooLarge = "REQUEST_TOO_LARGE";
+inline constexpr const char* kTooManyConnections = "TOO_MANY_CONNECTIONS";
 
 // An error is reported until it has not occurred for this long.
 inline constexpr std::chrono::minutes kErrorMemory{10};
@@ -75,11 +79,30 @@ struct Rebalancing {
     std::chrono::seconds quiet{0};
 };
 
+// The counts are those of this JVM, and begin again when it has stopped leading the topic.
+struct TopicWrites {
+    std::string topic;
+    std::int64_t requests = 0;  // one for each partition of a Produce request
+    std::int64_t bytes = 0;     // of those that succeeded
+    double request_rate = 0;    // per second, over the last half minute or so
+};
+
+inline constexpr std::size_t kMostWrittenTopics = 200;
+
+// What succeeds on a broker.
+struct ClientTraffic {
+    std::vector<TopicWrites> topics = {};  // those with the most requests lately, by name
+    bool is_complete = true;               // No other topic has been written lately.
+    std::int64_t commits = 0;              // of offsets and transactions
+    std::int64_t logins = 0;               // on the listeners for clients
+};
+
 struct ClientErrors {
     std::int64_t reading = 0;  // It rises with each successful reading of this JVM.
     std::vector<ClientError> errors;
     std::vector<ThrottledClient> throttled;
     std::vector<Rebalancing> rebalancing = {};
+    std::optional<ClientTraffic> traffic = {};  // It is reported while a change is judged.
 };
 
 // A member is empty if the broker does not report it.

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "common/agent_api/client_errors.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::agent_api {
 namespace {
@@ -11,7 +12,7 @@ namespace {
 // Nodes and administrators send these, and whoever sends them reports their errors.
 constexpr std::string_view kNoClientRequests =
     "AddRaftVoter AllocateProducerIds AlterIsr AlterPartition AlterPartitionReassignments "
-    "AlterReplicaLogDirs ApiVersions AssignReplicasToDirs BeginQuorumEpoch BrokerHeartbeat "
+    "AlterReplicaLogDirs AssignReplicasToDirs BeginQuorumEpoch BrokerHeartbeat "
     "BrokerRegistration ControlledShutdown ControllerRegistration DeleteShareGroupState "
     "DescribeLogDirs DescribeQuorum ElectLeaders EndQuorumEpoch Envelope FetchSnapshot "
     "IncrementalAlterConfigs InitializeShareGroupState LeaderAndIsr ListPartitionReassignments "
@@ -52,9 +53,15 @@ constexpr auto kErrorRows = std::to_array<ErrorRow>({
      "run `ballast topic describe __consumer_offsets` and `ballast topic describe "
      "__transaction_state`; Kafka cannot create them with fewer brokers than their replication "
      "factor"},
+    {"REBOOTSTRAP_REQUIRED", sporadic,
+     "clients reach another broker than the one whose address they use; check that each advertised "
+     "address leads to its own broker with `ballast doctor ADDRESS`"},
     {"OFFSET_OUT_OF_RANGE", transient,
      "a consumer keeps asking for records that do not exist; find its group with `ballast group "
-     "list`, and move it with `ballast group reset`"},
+     "list`, and compare its offsets with the log in `ballast group describe GROUP`"},
+    {"SHARE_SESSION_LIMIT_REACHED", sporadic,
+     "share consumers wait for a free session; raise group.share.max.share.sessions with `ballast "
+     "apply`"},
     {"FENCED_MEMBER_EPOCH ILLEGAL_GENERATION UNKNOWN_MEMBER_ID", sporadic,
      "consumers keep being removed from their group, usually because they exceed "
      "max.poll.interval.ms; run `ballast logs {node} --since 10m --grep '[Rr]ebalance'` to see "
@@ -76,6 +83,13 @@ constexpr auto kErrorRows = std::to_array<ErrorRow>({
      "run `ballast logs {node} --since 10m --grep 'Failed authentication'` for the reasons; a "
      "wrong "
      "password, an untrusted certificate and a plaintext client on a TLS port all count"},
+    {kTooManyConnections, retriable,
+     "find the address with `ballast logs {node} --since 10m --grep 'Rejected connection'`, and "
+     "make its clients share connections, or raise max.connections.per.ip with `ballast apply`"},
+    {kRequestTooLarge, failure,
+     "the broker closes the connection of each request above socket.request.max.bytes, so clients "
+     "see only timeouts; raise that with `ballast apply`, or lower the producer's "
+     "max.request.size"},
     {"MESSAGE_TOO_LARGE", failure,
      "make the producer's batches smaller, or run `ballast topic alter {topic} --config "
      "max.message.bytes=SIZE`"},
@@ -87,8 +101,8 @@ constexpr auto kErrorRows = std::to_array<ErrorRow>({
      "message.timestamp.after.max.ms of the topic; `ballast logs {node} --since 10m --grep "
      "InvalidTimestamp` shows the timestamps"},
     {"INVALID_RECORD", failure,
-     "the usual cause is a record without a key for a compacted topic; run `ballast topic describe "
-     "{topic}` to see its cleanup.policy"},
+     "a compacted topic rejects records without a key, and max.decompressed.message.bytes large "
+     "ones; run `ballast topic describe {topic}` to see its settings"},
     {"CLUSTER_AUTHORIZATION_FAILED GROUP_AUTHORIZATION_FAILED TOPIC_AUTHORIZATION_FAILED "
      "TRANSACTIONAL_ID_AUTHORIZATION_FAILED",
      failure,
@@ -115,6 +129,23 @@ constexpr auto kErrorRows = std::to_array<ErrorRow>({
      "feature that it asks for"},
 });
 
+// Only settings whose names contain one of the words decide whether Kafka returns these errors.
+struct CauseRow {
+    std::string_view errors;
+    std::string_view words;
+};
+constexpr auto kCauseRows = std::to_array<CauseRow>({
+    {"MESSAGE_TOO_LARGE RECORD_LIST_TOO_LARGE REQUEST_TOO_LARGE", "bytes compression message"},
+    {"INVALID_TIMESTAMP", "timestamp message"},
+    {"INVALID_RECORD", "cleanup.policy compression message timestamp transaction"},
+    {"AUTHENTICATION_FAILED CLUSTER_AUTHORIZATION_FAILED GROUP_AUTHORIZATION_FAILED "
+     "TOPIC_AUTHORIZATION_FAILED TRANSACTIONAL_ID_AUTHORIZATION_FAILED UNSUPPORTED_SASL_MECHANISM",
+     "acl auth auto.create class delegation listener principal sasl security ssl super.users"},
+    {"GROUP_MAX_SIZE_REACHED INCONSISTENT_GROUP_PROTOCOL INVALID_SESSION_TIMEOUT", "group"},
+    {"INVALID_TRANSACTION_TIMEOUT", "transaction"},
+    {kTooManyConnections, "connection"},
+});
+
 bool has_word(std::string_view words, std::string_view word) {
     for (auto at = words.find(word); at != std::string_view::npos; at = words.find(word, at + 1)) {
         const auto end = at + word.size();
@@ -134,11 +165,35 @@ const ErrorRow* find_error_row(std::string_view error) {
 }  // namespace
 
 ErrorClass classify_error(std::string_view request, std::string_view error) {
-    if (has_word(kNoClientRequests, request)) {
+    // Clients find out with these errors which versions and which group protocol a broker has.
+    if (has_word(kNoClientRequests, request) ||
+        (request == "ApiVersions" && error != "REBOOTSTRAP_REQUIRED") ||
+        (request == "ConsumerGroupDescribe" && error == "UNSUPPORTED_VERSION")) {
         return routine;
     }
     const auto* const row = find_error_row(error);
     return row == nullptr ? failure : row->kind;
+}
+
+bool is_commit(std::string_view request) {
+    return has_word("EndTxn OffsetCommit TxnOffsetCommit", request);
+}
+
+bool is_of_application(std::string_view request) {
+    return is_commit(request) ||
+           has_word(
+               "AddOffsetsToTxn AddPartitionsToTxn Connection ConsumerGroupHeartbeat Fetch "
+               "FindCoordinator InitProducerId JoinGroup Metadata OffsetFetch Produce "
+               "ShareFetch ShareGroupHeartbeat StreamsGroupHeartbeat SyncGroup",
+               request);
+}
+
+bool can_setting_cause(std::string_view setting, std::string_view error) {
+    const auto* const row = std::ranges::find_if(
+        kCauseRows, [&](const CauseRow& one) { return has_word(one.errors, error); });
+    return row == kCauseRows.end() ||
+           std::ranges::any_of(split(row->words, ' '),
+                               [&](std::string_view word) { return setting.contains(word); });
 }
 
 std::string_view advice_for_error(std::string_view error) {

@@ -17,6 +17,15 @@ enum class ErrorClass : std::uint8_t {
 // An error that the table does not know is a failure.
 ErrorClass classify_error(std::string_view request, std::string_view error);
 
+// Whether that request commits offsets or a transaction.
+bool is_commit(std::string_view request);
+
+// Whether producers or consumers need that request in order to work.
+bool is_of_application(std::string_view request);
+
+// Returns false only if that key of `kafka.config` is known to have no bearing on the error.
+bool can_setting_cause(std::string_view setting, std::string_view error);
+
 // Returns the next step, in which {node} stands for a broker and {topic} for a topic.
 std::string_view advice_for_error(std::string_view error);
 

@@ -84,6 +84,7 @@ void members(auto& json, BrokerFigures& broker) {
     json("at_min_isr", broker.at_min_isr);
     json("offline_log_dirs", broker.offline_log_dirs);
     json("request_handler_idle", broker.request_handler_idle);
+    json.if_any("leaders", broker.leaders);
 }
 
 void members(auto& json, zookeeper::ServerStatus& server) {
@@ -199,11 +200,26 @@ void members(auto& json, Rebalancing& group) {
     json("quiet_seconds", group.quiet);
 }
 
+void members(auto& json, TopicWrites& writes) {
+    json("topic", writes.topic);
+    json("requests", writes.requests);
+    json("bytes", writes.bytes);
+    json("request_rate", writes.request_rate);
+}
+
+void members(auto& json, ClientTraffic& traffic) {
+    json("topics", traffic.topics);
+    json("complete", traffic.is_complete);
+    json("commits", traffic.commits);
+    json("logins", traffic.logins);
+}
+
 void members(auto& json, ClientErrors& clients) {
     json("reading", clients.reading);
     json("errors", clients.errors);
     json("throttled", clients.throttled);
     json("rebalancing", clients.rebalancing);
+    json.if_any("traffic", clients.traffic);
 }
 
 void members(auto& json, Symptoms& symptoms) {

@@ -104,6 +104,7 @@ struct BrokerFigures {
     std::optional<std::int64_t> at_min_isr;        // likewise; KIP-351
     std::optional<std::int64_t> offline_log_dirs;
     std::optional<double> request_handler_idle;  // 0 to 1, of the last minute
+    std::optional<std::int64_t> leaders = {};    // the partitions that it believes it leads
 
     bool operator==(const BrokerFigures&) const = default;
 };

@@ -28,6 +28,7 @@ inline constexpr const char* kGcPausesLong = "GC_PAUSES_LONG";
 inline constexpr const char* kCpuThrottled = "CPU_THROTTLED";
 inline constexpr const char* kCpuPressure = "CPU_PRESSURE";
 inline constexpr const char* kRemoteUploadsBehind = "REMOTE_UPLOADS_BEHIND";
+inline constexpr const char* kRecordsExpireEarly = "RECORDS_EXPIRE_ON_ARRIVAL";
 inline constexpr const char* kRemoteIndexLoading = "REMOTE_INDEX_LOADING";
 
 // A severity that a newer agent adds counts as information.

@@ -23,6 +23,12 @@ std::vector<BrokersListener> brokers_listeners(const Security& security);
 // By Kafka's name; REPLICATION's where there is no such one.
 std::uint16_t brokers_port(std::string_view listener);
 
+// Whether the listener with that name in Kafka is for brokers, controllers or the agent.
+inline bool is_own_listener(std::string_view name) {
+    name.remove_suffix(name.ends_with('2') ? 1 : 0);
+    return name == "AGENT" || name == "REPLICATION" || name == "CONTROLLER";
+}
+
 int other_replication_port(int port);
 
 // One of clients that wants a port where brokers meet; null: there is none.

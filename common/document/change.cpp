@@ -66,6 +66,7 @@ Values flatten(const Document& document) {
           std::pair("healing.slowBroker.killAfter", document.kill_slow_broker_after)}) {
         out.emplace_back(key, after.empty() ? "(default)" : after);
     }
+    out.emplace_back("canary.enabled", document.has_canary ? "(default)" : "false");
     out.emplace_back("logging.level", document.logging.level);
     out.emplace_back("logging.format", document.logging.format);
     for (const auto& [key, file] : metrics_files(document.metrics)) {

@@ -185,6 +185,7 @@ struct Document {
     Declarations declared = {};
     SecurityMode mode = SecurityMode::unset;
     Creation created = {};
+    bool has_canary = true;  // Operations have theirs in any case.
 };
 
 bool has_zookeeper(const Document& document);

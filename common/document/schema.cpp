@@ -303,12 +303,16 @@ constexpr std::array kSchema{
               "[re-replicated](../scaling.md#self-healing) on the other brokers.",
               kNoRestart, into<read_string, BALLAST_MEMBER(heal_dead_broker_after)>},
     SchemaKey{"healing.slowBroker.stopAfter", "duration", "Off", "At least `1s`, such as `5s`.",
-              "How long `health` must report one broker's disk as hung or slow before the broker "
-              "is [stopped](../nodes.md#stop-a-slow-broker-automatically).",
+              "How long `health` must report one broker's disk as hung or slow, or the broker as "
+              "fenced while it takes writes, before it is "
+              "[stopped](../nodes.md#stop-a-slow-broker-automatically).",
               kNoRestart, into<read_string, BALLAST_MEMBER(stop_slow_broker_after)>},
     SchemaKey{"healing.slowBroker.killAfter", "duration", "Never", "At least `10s`, such as `5m`.",
               "How long such a broker may take to stop before it is killed.", kNoRestart,
               into<read_string, BALLAST_MEMBER(kill_slow_broker_after)>},
+    SchemaKey{"canary.enabled", "boolean", "`true`", kBooleans,
+              "Whether the [canary](../monitoring.md#the-canary) probes each broker all the time.",
+              kNoRestart, into<read_boolean, BALLAST_MEMBER(has_canary)>},
     SchemaKey{"created.defaults", "string", "None", "A release, like `0.5`.",
               "The release whose defaults the cluster got when it was created.", kManaged,
               into<read_string, BALLAST_MEMBER(created.defaults)>},

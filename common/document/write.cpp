@@ -174,6 +174,7 @@ std::string revised_text(const Document& document) {
     const auto healing = line("  deadBrokerAfter", document.heal_dead_broker_after) +
                          (slow.empty() ? "" : "  slowBroker:\n" + slow);
     out += healing.empty() ? "" : "healing:\n" + healing;
+    out += document.has_canary ? "" : "canary:\n  enabled: false\n";
     write_creation(out, document);
     return out;
 }

@@ -29,12 +29,12 @@ std::vector<FeatureLevel> read_finalized_features(Reader& tags) {
 
 }  // namespace
 
-std::string encode_api_versions(std::int16_t version) {
+std::string encode_api_versions(std::int16_t version, std::size_t padding) {
     Writer body;
     if (version >= 3) {
         body.compact_string("ballast");
         body.compact_string(ballast::version());
-        body.no_tags();
+        body.padding_tag(padding);
     }
     return body.take();
 }

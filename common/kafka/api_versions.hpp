@@ -18,7 +18,7 @@ struct ApiVersions {
     std::vector<FeatureLevel> features = {};  // that the cluster has finalized
 };
 
-std::string encode_api_versions(std::int16_t version);
+std::string encode_api_versions(std::int16_t version, std::size_t padding = 0);
 // Errors: invalid.
 Result<ApiVersions> decode_api_versions(std::int16_t version, std::string_view body);
 

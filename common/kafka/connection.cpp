@@ -1,6 +1,8 @@
 #include "common/kafka/connection.hpp"
 
 #include <fmt/format.h>
+#include <netinet/tcp.h>
+#include <sys/socket.h>
 
 #include <algorithm>
 #include <array>
@@ -32,11 +34,15 @@ struct Connection::Impl : FrameChannel {
     Exchange exchange;
     bool calling = false;
     bool has_reached_port = false;
+    std::size_t padding = 0;
+    int descriptor = -1;  // of the connected socket, which may belong to `secured`
+    std::int64_t retransmissions = 0;
 
     Impl(net::any_io_executor executor, std::string client_id)
         : socket(std::move(executor)), exchange(*this, std::move(client_id)) {}
 
     void close() {
+        descriptor = -1;
         boost::system::error_code ignored;
         socket.close(ignored);
         if (secured) {
@@ -48,6 +54,11 @@ struct Connection::Impl : FrameChannel {
     template <class T>
     net::awaitable<Result<T>> bounded(net::awaitable<Result<T>> work, Limit limit) {
         auto result = co_await with_deadline(std::move(work), limit);
+        tcp_info info{};
+        socklen_t size = sizeof info;
+        if (descriptor >= 0 && ::getsockopt(descriptor, IPPROTO_TCP, TCP_INFO, &info, &size) == 0) {
+            retransmissions = info.tcpi_total_retrans;
+        }
         if (!result && result.error().kind != ErrorKind::refused) {
             close();
         }
@@ -64,12 +75,13 @@ struct Connection::Impl : FrameChannel {
             co_return std::unexpected(transport_error(failed, where));
         }
         has_reached_port = true;
+        descriptor = socket.native_handle();
         http::set_socket_options(socket);
         if (context) {
             secured = http::make_tls_stream(std::move(socket), context, http::Side::client, host);
             CO_TRY_VOID(co_await secured->handshake(limit));
         }
-        co_return co_await exchange.negotiate({.time = limit});
+        co_return co_await exchange.negotiate({.time = limit}, padding);
     }
 
     net::awaitable<Result<std::string>> raw(std::string frame, CallLimit limit) override {
@@ -182,6 +194,14 @@ Connection& Connection::operator=(Connection&&) noexcept = default;
 void Connection::use_tls(tls::Context context, const std::string& host) {
     impl_->context = std::move(context);
     impl_->host = host;
+}
+
+void Connection::pad_first_request(std::size_t bytes) {
+    impl_->padding = bytes;
+}
+
+std::int64_t Connection::retransmissions() const {
+    return impl_->retransmissions;
 }
 
 net::awaitable<Result<void>> Connection::connect(std::string address, std::uint16_t port,

@@ -32,6 +32,8 @@ class Connection {
 
     // Before connect(): over TLS, to a server whose certificate names `host`.
     void use_tls(tls::Context context, const std::string& host);
+    // Before connect(): its first request is this many bytes longer.
+    void pad_first_request(std::size_t bytes);
     // `address` is an IP address or a host name. Asks for the API versions, too.
     boost::asio::awaitable<Result<void>> connect(std::string address, std::uint16_t port,
                                                  Limit limit);
@@ -52,6 +54,8 @@ class Connection {
     const ApiVersions& api_versions() const;
     // Whether connect() got as far as a TCP connection.
     bool has_reached_port() const;
+    // How many packets the kernel has had to send again, as of the end of the last call.
+    std::int64_t retransmissions() const;
     void close();
 
   private:

@@ -16,11 +16,11 @@ Exchange::Exchange(FrameChannel& channel, std::string client_id)
     : channel_(channel), client_id_(std::move(client_id)) {}
 
 // A broker older than our version says so in version 0 (KIP-511).
-net::awaitable<Result<void>> Exchange::negotiate(CallLimit limit) {
+net::awaitable<Result<void>> Exchange::negotiate(CallLimit limit, std::size_t padding) {
     auto version = find_api(ApiKey::api_versions).max_version;
     while (true) {
         CO_TRY(const auto body, co_await exchange(ApiKey::api_versions, version,
-                                                  encode_api_versions(version), limit));
+                                                  encode_api_versions(version, padding), limit));
         const bool too_new = body.size() >= 2 && Reader(body).int16() == kUnsupportedVersion;
         CO_TRY(auto answer, decode_api_versions(too_new ? std::int16_t{0} : version, body));
         if (too_new && version > 0) {

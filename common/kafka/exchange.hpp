@@ -52,7 +52,7 @@ class Exchange {
 
     // Asks what the broker understands: before every other call, and again after the channel leads
     // to another broker. Errors also: refused (code is Kafka's).
-    boost::asio::awaitable<Result<void>> negotiate(CallLimit limit);
+    boost::asio::awaitable<Result<void>> negotiate(CallLimit limit, std::size_t padding = 0);
     const ApiVersions& api_versions() const { return versions_; }
     // Errors: refused (code UNSUPPORTED_VERSION).
     Result<std::int16_t> version(ApiKey key) const;

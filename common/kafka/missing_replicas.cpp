@@ -6,6 +6,7 @@
 
 #include "common/base/clock.hpp"
 #include "common/base/time_left.hpp"
+#include "common/kafka/canary_topic_name.hpp"
 #include "common/kafka/describe_topic_partitions.hpp"
 
 namespace ballast::kafka {
@@ -74,7 +75,8 @@ std::vector<MissingReplica> find_missing_replicas(const Metadata& metadata,
         for (const auto& partition : topic.partitions) {
             auto name = fmt::format("{}-{}", topic.name, partition.index);
             const auto& electable = electable_brokers(name, partition, eligible);
-            if (std::ranges::find(electable, broker) != electable.end() && !logs.contains(name)) {
+            if (std::ranges::find(electable, broker) != electable.end() && !logs.contains(name) &&
+                topic.name != kCanaryTopic) {
                 missing.push_back(
                     {.name = std::move(name), .topic = topic.name, .partition = partition});
             }

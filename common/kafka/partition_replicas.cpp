@@ -1,5 +1,6 @@
 // Source: the schemas PartitionRecord, PartitionChangeRecord and ProducerIdsRecord of Kafka 4.4.
 #include "common/kafka/partition_replicas.hpp"
+#include "common/kafka/canary_topic_name.hpp"
 
 #include <algorithm>
 #include <limits>
@@ -182,7 +183,7 @@ BrokerLoss PartitionReplicas::without(const std::set<std::int32_t>& lost) const 
     for (const auto& [id, topic] : topics_) {
         for (const auto& [index, one] : topic.partitions) {
             if (std::ranges::any_of(one.all, is_lost) && std::ranges::all_of(one.isr, is_lost) &&
-                std::ranges::all_of(one.eligible, is_lost)) {
+                std::ranges::all_of(one.eligible, is_lost) && topic.name != kCanaryTopic) {
                 (std::ranges::all_of(one.all, is_lost) ? loss.without_replica : loss.out_of_sync)
                     .push_back(topic.name + "-" + std::to_string(index));
             }

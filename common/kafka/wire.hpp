@@ -47,6 +47,8 @@ class Writer {
     // What a broker may take at most, as int32 of milliseconds; more than that holds is its most.
     void timeout(std::chrono::milliseconds value);
     void no_tags();
+    // The tagged fields: one of that size, which Kafka does not know and skips, or none for 0.
+    void padding_tag(std::size_t bytes);
 
     const std::string& bytes() const { return bytes_; }
     std::string take() { return std::move(bytes_); }

@@ -86,6 +86,16 @@ void Writer::timeout(std::chrono::milliseconds value) {
     constexpr std::int64_t kMost = std::numeric_limits<std::int32_t>::max();
     int32(static_cast<std::int32_t>(std::clamp<std::int64_t>(value.count(), 0, kMost)));
 }
+void Writer::padding_tag(std::size_t bytes) {
+    constexpr std::uint32_t kUnknownTag = 10'000;
+    unsigned_varint(bytes == 0 ? 0 : 1);
+    if (bytes > 0) {
+        unsigned_varint(kUnknownTag);
+        unsigned_varint(static_cast<std::uint32_t>(bytes));
+        raw(std::string(bytes, '.'));
+    }
+}
+
 void Writer::no_tags() {
     unsigned_varint(0);
 }

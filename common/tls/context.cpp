@@ -72,6 +72,10 @@ Result<Context> server_context(const Files& files, ClientCertificate clients) {
     return make_context(ssl::context::tls_server, ssl::verify_peer | required, files);
 }
 
+Context probe_context() {
+    return std::make_shared<ssl::context>(ssl::context::tls_client);
+}
+
 Result<Context> client_context(const Files& files) {
     return make_context(ssl::context::tls_client, ssl::verify_peer, files);
 }

@@ -31,5 +31,7 @@ Result<Context> server_context(const Files& files,
 // For clients: the server must show a certificate of our CA; that it is the address connected to
 // is checked per connection (common/http/client.hpp does).
 Result<Context> client_context(const Files& files);
+// It accepts any server, so it is only for probes that send nothing secret and trust no answer.
+Context probe_context();
 
 }  // namespace ballast::tls

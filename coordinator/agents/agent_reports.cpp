@@ -98,6 +98,10 @@ void take_over(const agent_api::NodeReport& report, NodeView& node) {
         }
     }
     node.offline_log_dirs = report.broker ? report.broker->offline_log_dirs.value_or(0) : 0;
+    const bool takes_requests =
+        report.broker && (report.broker->state == "RUNNING" ||
+                          report.broker->state == "PENDING_CONTROLLED_SHUTDOWN");
+    node.leaders = takes_requests ? report.broker->leaders.value_or(0) : 0;
     node.metadata_from = parse_metadata_from(report.metadata_from.value_or(""));
     node.controllers = report.controllers;
     node.controller = report.controller ? to_view(*report.controller) : ControllerView{};

@@ -175,8 +175,9 @@ struct ViewKeeper::State {
             node.disk_left = growth.left();
         }
         if (auto* const place = node_named(name); place != nullptr && named[name] == asked) {
-            node.sync = place->sync;  // A snapshot may have changed these two meanwhile.
+            node.sync = place->sync;  // A snapshot may have changed these meanwhile.
             node.caught_up = place->caught_up;
+            node.fenced_since = place->fenced_since;
             const bool has_changed = condition_of(node) != condition_of(*place);
             *place = std::move(node);
             if (has_changed) {
@@ -208,6 +209,7 @@ struct ViewKeeper::State {
         co_await metadata.take(view.nodes, view.kafka);
         if (view.kafka.taken && view.kafka.failure.empty()) {
             note_catch_up(view.nodes, view.kafka.partitions, clock.steady());
+            note_fencing(view.nodes, view.kafka);
         }
         schedule.note_snapshot(view, metadata.cost(), began, clock.steady());
         follow_schedule();

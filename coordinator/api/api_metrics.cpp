@@ -61,6 +61,30 @@ void add_partitions(prometheus::Registry& now, const ClusterView& view) {
     add("reassigning", counts.reassigning);
 }
 
+void add_canary(prometheus::Registry& now, const ClusterView& view) {
+    if (view.own.probed.empty()) {
+        return;
+    }
+    Gauges failing(now, "ballast_canary_failing",
+                   "1 while the canary's probes of the broker keep failing or losing packets");
+    Gauges latency(now, "ballast_canary_latency_seconds",
+                   "Time of the canary's last write to the broker and read from it");
+    auto& probes = prometheus::BuildCounter()
+                       .Name("ballast_canary_probes_total")
+                       .Help("The canary's probes of the broker, by result")
+                       .Register(now);
+    for (const auto& [node, probed] : view.own.probed) {
+        failing.add({{"node", node}}, probed.is_failing ? 1 : 0);
+        if (probed.latency) {
+            latency.add({{"node", node}}, std::chrono::duration<double>(*probed.latency).count());
+        }
+        probes.Add({{"node", node}, {"result", "ok"}})
+            .Increment(static_cast<double>(probed.probes - probed.failures));
+        probes.Add({{"node", node}, {"result", "failed"}})
+            .Increment(static_cast<double>(probed.failures));
+    }
+}
+
 void add_view(prometheus::Registry& now, const ClusterView& view, SteadyTime moment,
               const PlannedRestarts& planned) {
     if (const auto age = age_seconds(view, moment)) {
@@ -96,6 +120,7 @@ void add_view(prometheus::Registry& now, const ClusterView& view, SteadyTime mom
     add_nodes(now, view);
     add_health(now, view, planned);
     add_partitions(now, view);
+    add_canary(now, view);
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <algorithm>
 #include "common/base/text.hpp"
+#include "common/kafka/canary_topic_name.hpp"
 
 namespace ballast::coordinator {
 
@@ -31,7 +32,7 @@ AuditCheck topics_where(bool (*is_broken)(const Settings&)) {
     return [is_broken](const AuditFacts& facts) {
         Subjects found;
         for (const auto& [name, settings] : facts.topics) {
-            if (is_broken(settings)) {
+            if (name != kafka::kCanaryTopic && is_broken(settings)) {
                 found.push_back(name);
             }
         }

@@ -20,7 +20,8 @@ Subjects topics_with_too_few_replicas(const AuditFacts& facts) {
     const MinIsr min_isr(facts.view.kafka);
     std::set<std::string> found;
     for (std::size_t place = 0; place < table.partitions(); ++place) {
-        if (const auto partition = table.at(place); min_isr.exceeds_replicas(partition)) {
+        if (const auto partition = table.at(place);
+            !partition.is_canary && min_isr.exceeds_replicas(partition)) {
             found.insert(table.topics()[partition.topic].name);
         }
     }
@@ -36,7 +37,7 @@ AuditCheck partitions_where(bool (*is_broken)(const TopicEntry&, const Partition
         for (const auto& topic : table.topics()) {
             for (auto place = topic.first; place < topic.first + topic.count; ++place) {
                 if (const auto partition = table.at(place);
-                    is_broken(topic, partition, min_isr.least(partition))) {
+                    !partition.is_canary && is_broken(topic, partition, min_isr.least(partition))) {
                     found.push_back(topic.name);
                     break;
                 }

@@ -1,5 +1,7 @@
 #include "coordinator/model/catch_up.hpp"
 
+#include <algorithm>
+
 #include "coordinator/model/node_symptoms.hpp"
 
 namespace ballast::coordinator {
@@ -30,6 +32,17 @@ void note_catch_up(std::vector<NodeView>& nodes, const PartitionTable& table, St
             node.sync == pushed_out || (node.sync == in_sync && has_sick_disk(node));
         node.sync = runs && is_pushed_out ? pushed_out : catching_up;
         node.caught_up = node.sync == catching_up ? std::optional(now) : std::nullopt;
+    }
+}
+
+void note_fencing(std::vector<NodeView>& nodes, const KafkaView& kafka) {
+    for (auto& node : nodes) {
+        const bool is_fenced =
+            node.leaders > 0 && kafka.controller &&
+            std::ranges::count(kafka.brokers, node.id, &KafkaView::Broker::id) == 0;
+        node.fenced_since = !is_fenced          ? std::nullopt
+                            : node.fenced_since ? node.fenced_since
+                                                : kafka.taken;
     }
 }
 

@@ -9,4 +9,7 @@ namespace ballast::coordinator {
 // only if it was seen in sync, and its disk was already sick when it fell behind.
 void note_catch_up(std::vector<NodeView>& nodes, const PartitionTable& table, SteadyTime now);
 
+// Sets `fenced_since` by a new snapshot. One without a controller may be an isolated broker's own.
+void note_fencing(std::vector<NodeView>& nodes, const KafkaView& kafka);
+
 }  // namespace ballast::coordinator

@@ -115,6 +115,9 @@ struct NodeView {
     // These two are as in its report. An agent of 0.4.0 has no value for the first.
     std::optional<std::string> revocations_held = {};
     std::string revocations_obstacle = {};
+    std::int64_t leaders = 0;  // It takes requests as the leader of so many partitions.
+    // Since then it has done so, although Kafka no longer counts it. See note_fencing().
+    std::optional<SteadyTime> fenced_since = {};
 };
 
 // The ports that the voters have announced in the metadata log.
@@ -199,6 +202,14 @@ struct Notice {
     bool operator==(const Notice&) const = default;
 };
 
+// What the canary has seen of one broker since the coordinator started.
+struct ProbedBroker {
+    std::int64_t probes = 0;
+    std::int64_t failures = 0;                              // including those that lost packets
+    std::optional<std::chrono::microseconds> latency = {};  // of the last one, if it succeeded
+    bool is_failing = false;
+};
+
 // What the coordinator knows about itself.
 struct CoordinatorState {
     std::int64_t placement = 0;
@@ -214,6 +225,7 @@ struct CoordinatorState {
     std::set<std::int32_t> drained = {};  // the IDs of the brokers that should lead nothing
     // The names of the hosts that may be switched off for a maintenance, by their nodes' names.
     std::map<std::string, std::string> in_maintenance = {};
+    std::map<std::string, ProbedBroker> probed = {};  // by node
 };
 
 // What is known about a cluster whose brokers have no agents.

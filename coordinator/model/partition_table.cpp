@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <numeric>
 
+#include "common/kafka/canary_topic_name.hpp"
+
 namespace ballast::coordinator {
 namespace {
 
@@ -47,7 +49,8 @@ PartitionView PartitionTable::at(std::size_t place) const {
                        .partition = entry.partition,
                        .replicas = replicas(place),
                        .isr = entry.isr,
-                       .leader = entry.leader};
+                       .leader = entry.leader,
+                       .is_canary = entry.topic == canary_};
     const auto reassigned = std::ranges::lower_bound(reassigned_, place, {}, &Reassigned::place);
     if (reassigned != reassigned_.end() && reassigned->place == place) {
         view.adding = reassigned->adding;
@@ -145,6 +148,9 @@ void PartitionTableBuilder::add_broker(std::int32_t id) {
 
 void PartitionTableBuilder::begin_topic(std::string name, bool internal,
                                         std::optional<std::int16_t> min_isr) {
+    if (name == kafka::kCanaryTopic) {
+        table_.canary_ = static_cast<std::uint32_t>(table_.topics_.size());
+    }
     table_.topics_.push_back({.name = std::move(name),
                               .internal = internal,
                               .min_isr = min_isr,

@@ -43,6 +43,7 @@ struct PartitionView {
     ReplicaSet adding = 0;    // of a reassignment
     ReplicaSet removing = 0;  // likewise
     int leader = -1;          // place in replicas; -1: none
+    bool is_canary = false;   // Its records are disposable, so it protects no broker.
 };
 
 class PartitionTable {
@@ -61,6 +62,8 @@ class PartitionTable {
     std::span<const std::int32_t> brokers() const { return brokers_; }
     std::optional<BrokerIndex> find_broker(std::int32_t id) const;
     std::span<const TopicEntry> topics() const { return topics_; }
+    // Null if there is none.
+    const TopicEntry* canary() const { return canary_ ? &topics_[*canary_] : nullptr; }
     // Topic by topic, of each by number.
     std::size_t partitions() const { return entries_.size(); }
     PartitionView at(std::size_t place) const;
@@ -95,6 +98,7 @@ class PartitionTable {
     };
     std::vector<std::int32_t> brokers_;
     std::vector<TopicEntry> topics_;
+    std::optional<std::uint32_t> canary_;  // its place in topics_
     std::vector<Entry> entries_;
     std::vector<BrokerIndex> replicas_;
     std::vector<Reassigned> reassigned_;

@@ -1,7 +1,8 @@
 ballast_library(coordinator_operations
   SOURCES advance.cpp answers.cpp claims.cpp kinds.cpp operation.cpp order.cpp stalls.cpp step.cpp
     turns.cpp wait_times.cpp
-    clients/canaries.cpp clients/client_check.cpp
+    clients/canaries.cpp clients/client_check.cpp clients/client_evidence.cpp
+    clients/client_readings.cpp
     drains/drain_copies.cpp drains/drain_record.cpp drains/drain_survey.cpp
     drains/drained_brokers.cpp drains/draining.cpp drains/original_orders.cpp
     journal/moved_journal.cpp journal/operation_book.cpp journal/operation_json.cpp
@@ -15,7 +16,7 @@ ballast_library(coordinator_operations
     quorum/migrating.cpp quorum/votes.cpp
     restarts/new_agents.cpp restarts/next_document.cpp restarts/next_restarts.cpp
     restarts/nodes_in_hand.cpp restarts/repair_starts.cpp restarts/restart_state.cpp
-    settings/new_settings.cpp settings/settings_in_quorum.cpp
+    settings/new_settings.cpp settings/settings_batches.cpp settings/settings_in_quorum.cpp
   DEPS ballast_agent_messages ballast_coordinator_plan)
 ballast_library(coordinator_operation_runner IO
   SOURCES runner/aftercare.cpp runner/drain_keeper.cpp runner/give_order.cpp runner/move_questions.cpp

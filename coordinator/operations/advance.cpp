@@ -52,7 +52,9 @@ std::optional<Batch> choose_batch(Procedure procedure, Operation& operation, Run
         case Procedure::agents:
             return next_agent(operation);
         case Procedure::settings:
-            return next_settings(operation, settings_parts(state), now);
+            return awaits_usual_traffic(operation, state.clients, now, step)
+                       ? std::nullopt
+                       : next_settings(operation, settings_parts(state), now);
         case Procedure::migration:
             return next_in_migration(operation, state.quorum, restart_parts(state), now, step);
         case Procedure::votes:
@@ -144,7 +146,7 @@ void take_turns(const Turns& turns, Operation& operation, RuntimeState& state, c
                                              &OperationNode::turn) == operation.nodes.end();
     if (had_turns && turns.ends_jvm && operation.work.kind != OperationKind::migrate &&
         (waits_for_restarted_node(operation, now, step) ||
-         waits_for_clients(operation, state.clients, now, step))) {
+         waits_for_clients(operation, restart_parts(state), false, now, step))) {
         apply(operation, OperationEvent::idle, now.wall, {});
         return;
     }
@@ -182,7 +184,10 @@ Step advance(Operation& operation, RuntimeState& state, const Situation& situati
         if (!state.progress.operation.empty() && state.progress.operation != operation.id) {
             state.moving = {};  // this operation began before the runner had rested
             state.leaders.elections = 0;
+
+            state.canaries.ordered = {};
         }
+        observe_clients(operation, state.clients, situation);
         note_stage(operation, state.progress, situation.now);
         claim_agents(state.claims, situation, step);
         if (step.waits.empty()) {
@@ -194,8 +199,9 @@ Step advance(Operation& operation, RuntimeState& state, const Situation& situati
         }
         watch_progress(operation, state.progress, state.restarts.nodes, state.moving, situation,
                        step);
-        if (turns.is_felt() && !step.fenced) {
-            keep_canaries(state.canaries, situation, step);
+        if (const bool judges = is_judged(operation, situation.view);
+            (turns.is_felt() || judges) && !step.fenced) {
+            keep_canaries(state.canaries, judges, situation, step);
         }
     }
     for (std::size_t i = step.phases.size(); i < operation.nodes.size(); ++i) {

@@ -45,7 +45,8 @@ struct RuntimeState {
     // Nothing is in hand any more, or waits for a person: only what clients felt last still counts.
     void rest() {
         *this = {.claims = {.quiet_from = claims.quiet_from},
-                 .leaders = {.elected = leaders.elected, .served = leaders.served}};
+                 .leaders = {.elected = leaders.elected, .served = leaders.served},
+                 .clients = clients.rested()};
     }
 };
 

@@ -78,6 +78,7 @@ struct ReorderOrder {
 // The agent measures client latency for the next half minute.
 struct CanaryOrder {
     std::string node;
+    bool judges_change = false;  // The agent also reads its clients' counters each second.
 };
 
 // Settings

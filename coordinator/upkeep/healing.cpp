@@ -57,7 +57,8 @@ std::string advice_for_dead(const ClusterView& view, const NodeView& dead) {
     const auto brokers = nodes_of(view, Role::kafka).size();
     for (std::size_t place = 0; broker && place < table.partitions(); ++place) {
         if (const auto replicas = table.replicas(place);
-            replicas.size() >= brokers && std::ranges::count(replicas, *broker) > 0) {
+            replicas.size() >= brokers && std::ranges::count(replicas, *broker) > 0 &&
+            !table.at(place).is_canary) {
             return fmt::format(
                 "if it will not come back, replace its host or disk and run `ballast node replace "
                 "{}`; no other broker can take its replica of {}",

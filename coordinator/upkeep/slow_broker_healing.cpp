@@ -45,7 +45,8 @@ SlowBrokerStep decide_slow_brokers(SlowBrokerWatch& watch, const ClusterView& vi
         }
         const bool kills = node->intent == "stopped";
         const bool runs = node->state == node_state::kServing || node->state == node_state::kFrozen;
-        const auto slowness = describe_slowness(view, *node);
+        const auto fencing = describe_fenced_leader(view, *node);
+        const auto slowness = fencing.empty() ? describe_slowness(view, *node) : fencing;
         if (kills ? !times.kill_after || !has_sick_disk(*node) : !runs || slowness.empty()) {
             continue;
         }
@@ -58,13 +59,14 @@ SlowBrokerStep decide_slow_brokers(SlowBrokerWatch& watch, const ClusterView& vi
                 .node = node->name,
                 .incarnation = node->incarnation,
                 .kills = kills,
-                .reason = kills ? "it has not stopped within " + format_duration(after) : slowness};
+                .reason = kills ? "it has not stopped within " + format_duration(after) : slowness,
+                .is_fenced = !fencing.empty()};
         }
-        const auto plan = kills
-                              ? fmt::format("if self-healing has stopped {}, it kills it after {}",
-                                            node->name, format_duration(after))
-                              : fmt::format("self-healing stops {} once it has been slow for {}",
-                                            node->name, format_duration(after));
+        const auto plan =
+            kills ? fmt::format("if self-healing has stopped {}, it kills it after {}", node->name,
+                                format_duration(after))
+                  : fmt::format("self-healing stops {} once it has been {} for {}", node->name,
+                                fencing.empty() ? "slow" : "fenced", format_duration(after));
         step.notices.push_back(
             {.code = "SLOW_BROKER_HEALING",
              .message = objection.empty()

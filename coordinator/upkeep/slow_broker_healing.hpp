@@ -1,4 +1,5 @@
-// Decides when a broker with a slow or hung disk is stopped, and when it is killed. Pure.
+// Decides when a broker with a slow or hung disk, or one that leads although it is fenced, is
+// stopped, and when it is killed. Pure.
 #pragma once
 
 #include <map>
@@ -25,6 +26,7 @@ struct SlowBrokerStep {
         // A kill applies only to a JVM that self-healing has stopped, which its agent confirms.
         bool kills = false;
         std::string reason;
+        bool is_fenced = false;  // It cannot shut down in order, so the stop ends in a kill.
     };
     std::vector<Notice> notices;
     std::optional<Order> order;

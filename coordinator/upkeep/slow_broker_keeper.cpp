@@ -25,8 +25,8 @@ agent_api::Command slow_broker_command(const SlowBrokerStep::Order& order, bool 
                              order.incarnation.substr(0, order.incarnation.rfind(':')));
     std::ranges::replace(command.id, ':', '-');
     command.expected_incarnation = order.incarnation;
-    if (kills) {
-        command.force_after = std::chrono::seconds{1};
+    if (kills || order.is_fenced) {
+        command.force_after = std::chrono::seconds{kills ? 1 : 5};
     }
     return command;
 }
@@ -69,7 +69,9 @@ boost::asio::awaitable<void> keep_slow_brokers_out(SlowBrokerParts parts) {
     for (auto next_survey = upkeep.clock.steady();;) {
         SlowBrokerTimes times;
         const bool surveys = upkeep.clock.steady() >= next_survey;
-        if (surveys || std::ranges::any_of(upkeep.views.view().nodes, has_sick_disk)) {
+        if (surveys || std::ranges::any_of(upkeep.views.view().nodes, [](const NodeView& node) {
+                return has_sick_disk(node) || node.fenced_since;
+            })) {
             if (const auto document = co_await run_blocking(
                     upkeep.disk, [&] { return upkeep.platform.document(); })) {
                 times = {.stop_after = healing_time(document->stop_slow_broker_after),

@@ -148,6 +148,9 @@ void ClientTally::add(const std::string& broker, const Result<ClientReading>& re
     }
     ++entry.readings;
     for (const auto& [reported, rates] : *reading) {
+        if (reported.client_id == "ballast-canary") {
+            continue;
+        }
         const auto name = grouped_name(reported, by_);
         if (!entry.sums.contains(name)) {
             if (entries_ == kMostEntries) {

@@ -72,11 +72,27 @@ Notice stalled_notice(const GroupLag& group) {
         !group.rebalances.empty() ? fmt::format("; it keeps rebalancing ({})", group.rebalances)
         : is_held                 ? fmt::format("; it is still in the state {}", group.state)
                                   : "");
+    // Ballast cannot see why an application stands still, so it never advises skipping a record.
     notice.next_step = fmt::format(
-        "run `ballast group describe {0}` to find the member, and check its application. If it "
-        "fails on that record, stop it, and skip the record with `ballast group reset {0} --topic "
-        "{1}:{2} {3}`",
-        name, worst.topic, worst.partition, worst.offset ? "--shift-by 1" : "--to-offset OFFSET");
+        "run `ballast group describe {}` to find the member, and read its application's log, which "
+        "shows whether it fails on that record or waits for something else",
+        name);
+    if (const auto& id = worst.transaction) {
+        notice.message +=
+            fmt::format("; {} is open there, and read_committed consumers cannot read past it",
+                        id->empty() ? "a transaction"
+                                    : fmt::format("the transaction {:?}",
+                                                  utf8_prefix(valid_utf8(*id), kLongestGroupName)));
+        notice.next_step =
+            id->empty()
+                ? fmt::format("run `ballast topic producers {}` to see its producer", worst.topic)
+                : fmt::format(
+                      "start that producer again, which ends its transaction, or wait for its "
+                      "transaction.timeout.ms. If it is gone for good, `ballast kafka transactions "
+                      "forceTerminateTransaction --transactionalId {}` (Kafka 4.1 or later) aborts "
+                      "the transaction. Moving the group's offset does not help",
+                      group_argument(*id) == "GROUP" ? "ID" : group_argument(*id));
+    }
     return notice;
 }
 

@@ -26,6 +26,8 @@ struct StalledPartition {
     std::int32_t partition = 0;
     std::optional<std::int64_t> offset;  // the committed one
     std::chrono::seconds stalled{0};
+    // A transaction is open at that position. This is its ID, or empty if that is not known.
+    std::optional<std::string> transaction = {};
 };
 
 struct GroupLag {

@@ -41,6 +41,14 @@ std::string retention_advice(const std::string& group, const std::string& topic)
         group_argument(group), topic);
 }
 
+std::string loss_advice(const std::string& group, const std::string& topic,
+                        const std::set<std::string>& expired_early) {
+    return expired_early.contains(topic)
+               ? "the producer's timestamps are too old, so faster consumers do not help; follow "
+                 "the finding RECORDS_EXPIRE_ON_ARRIVAL"
+               : "unless somebody has truncated the topic, " + retention_advice(group, topic);
+}
+
 }  // namespace
 
 void LossWatch::Watched::lose(const Place& place, std::int64_t records, bool is_news,
@@ -176,7 +184,8 @@ void LossWatch::update(const std::vector<Group>& groups, const Reading& reading)
     forget_groups(reading);
 }
 
-std::vector<Notice> LossWatch::notices(SteadyTime now) const {
+std::vector<Notice> LossWatch::notices(SteadyTime now,
+                                       const std::set<std::string>& expired_early) const {
     std::vector<Notice> losses;
     std::vector<Notice> risks;
     const auto ago = [&](SteadyTime then) {
@@ -199,7 +208,7 @@ std::vector<Notice> LossWatch::notices(SteadyTime now) const {
                                             "it read them; the last loss was seen {} ago",
                                             the_group(name), counted(loss->records, "record"),
                                             in_partitions(partitions), ago(loss->last)),
-                     .next_step = retention_advice(name, *topics.begin()) +
+                     .next_step = loss_advice(name, *topics.begin(), expired_early) +
                                   ". With auto.offset.reset=latest, a consumer also skips the "
                                   "records that remain",
                      .application = Application{{topics.begin(), topics.end()}, {name}},

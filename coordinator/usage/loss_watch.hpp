@@ -29,7 +29,9 @@ class LossWatch {
     };
 
     void update(const std::vector<Group>& groups, const Reading& reading);
-    std::vector<Notice> notices(SteadyTime now) const;
+    // In `expired_early`, the brokers have deleted records for their old timestamps.
+    std::vector<Notice> notices(SteadyTime now,
+                                const std::set<std::string>& expired_early = {}) const;
     std::vector<std::string> take_events() { return std::exchange(events_, {}); }
     std::size_t followed_partitions() const { return followed_; }
 

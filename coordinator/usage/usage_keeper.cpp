@@ -7,6 +7,7 @@
 #include "common/net/pause.hpp"
 #include "coordinator/admin/admin_cluster.hpp"
 #include "coordinator/admin/groups/group_reader.hpp"
+#include "coordinator/agents/jmx_beans.hpp"
 #include "coordinator/agents/topic_traffic.hpp"
 #include "coordinator/model/node_symptoms.hpp"
 #include "coordinator/plan/evidence.hpp"
@@ -17,7 +18,10 @@
 #include "coordinator/usage/lag_metrics.hpp"
 #include "coordinator/usage/log_tails.hpp"
 #include "coordinator/usage/loss_watch.hpp"
+#include "coordinator/usage/offset_watch.hpp"
 #include "coordinator/usage/read_findings.hpp"
+#include "coordinator/usage/share_watch.hpp"
+#include "coordinator/usage/stall_causes.hpp"
 #include "coordinator/usage/transaction_watch.hpp"
 
 namespace ballast::coordinator {
@@ -58,14 +62,70 @@ std::optional<SteadyTime> last_out_of_range(const ClusterView& view) {
     return last;
 }
 
+std::set<std::string> topics_that_expire_early(const ClusterView& view) {
+    std::set<std::string> topics;
+    for (const auto& node : view.nodes) {
+        for (const auto& symptom : node.symptoms ? std::span(node.symptoms->found)
+                                                 : std::span<const agent_api::Symptom>()) {
+            if (symptom.code == agent_api::kRecordsExpireEarly) {
+                topics.insert(symptom.partition.substr(0, symptom.partition.rfind('-')));
+            }
+        }
+    }
+    return topics;
+}
+
+// There is no sum unless every registered broker has answered.
+net::awaitable<std::optional<ShareAcknowledgments>> read_acknowledgments(const GateParts& parts) {
+    ShareAcknowledgments counts;
+    std::vector<std::string> names;
+    const auto view = parts.view();
+    for (const auto* const node : nodes_of(*view, Role::kafka)) {
+        if (is_registered(view->kafka, node->id)) {
+            names.push_back(node->name);
+            counts.jvms += node->incarnation;
+        }
+    }
+    const auto add = [&counts](const VisitedBean& bean) {
+        const auto type = bean.property("ackType");
+        const auto count = static_cast<std::int64_t>(bean.number("Count"));
+        counts.finished += type == "Accept" || type == "Reject" ? count : 0;
+        counts.released += type == "Release" ? count : 0;
+    };
+    const std::vector<std::string> attributes{"Count"};
+    for (const auto& name : names) {
+        auto* const agent = parts.agent(name);
+        if (agent == nullptr) {
+            co_return std::nullopt;
+        }
+        const auto read = co_await visit_beans(
+            *agent, "kafka.server:type=ShareGroupMetrics,name=RecordAcknowledgementsPerSec,*",
+            attributes, 2s, add);
+        if (!read) {
+            co_return std::nullopt;
+        }
+    }
+    co_return counts;
+}
+
 // The worker thread must not read the view, which the event loop keeps changing.
 struct AgentReports {
     Rebalances rebalances;
     std::optional<SteadyTime> out_of_range;
 };
 
-LagReading read_lag(GroupReader& reader, LagTracker& tracker, LossWatch& losses,
-                    const AgentReports& reports, const Clock& clock) {
+// What follows the groups from one reading to the next.
+struct GroupWatches {
+    LagTracker tracker;
+    LossWatch losses;
+    OffsetWatch offsets;
+    std::vector<Group> share_groups;  // of the last reading
+    std::vector<std::string> events;
+};
+
+LagReading read_lag(GroupReader& reader, GroupWatches& watches, const AgentReports& reports,
+                    const Clock& clock) {
+    auto& [tracker, losses, offsets, share_groups, events] = watches;
     reader.list_whole_topics();
     const auto groups = reader.list({}, {}, kMostListedGroups);
     LagReading reading;
@@ -83,6 +143,12 @@ LagReading read_lag(GroupReader& reader, LagTracker& tracker, LossWatch& losses,
     losses.update(*groups, {.now = clock.steady(),
                             .is_complete = reading.warnings.empty(),
                             .out_of_range = reports.out_of_range});
+    find_holding_transactions(reader.brokers(), reading.groups, clock);
+    events = offsets.update(*groups, clock.steady());
+    std::ranges::move(losses.take_events(), std::back_inserter(events));
+    std::ranges::copy_if(*groups, std::back_inserter(share_groups), [](const Group& group) {
+        return group.type == kafka::GroupType::share && !group.members.empty();
+    });
     reading.metrics = lag_metrics(*groups, reading.groups);
     return reading;
 }
@@ -105,6 +171,12 @@ LoadSample sample_of(const ClusterView& view) {
         if (node.canary_p99) {
             sample.canary_ms = std::max(sample.canary_ms.value_or(0),
                                         static_cast<double>(node.canary_p99->count()));
+        }
+        if (const auto probed = view.own.probed.find(node.name);
+            probed != view.own.probed.end() && probed->second.latency) {
+            sample.canary_ms = std::max(
+                sample.canary_ms.value_or(0),
+                std::chrono::duration<double, std::milli>(*probed->second.latency).count());
         }
         if (node.disk_total_bytes > 0) {
             const auto free = static_cast<double>(node.disk_free_bytes) /
@@ -175,8 +247,8 @@ net::awaitable<void> keep_lag(boost::asio::io_context& loop, const GateParts& pa
         usage.lag = {.warnings = {"reading the consumer lag is turned off"}, .is_turned_off = true};
         co_return;
     }
-    LagTracker tracker;
-    LossWatch losses;
+    GroupWatches watches;
+    ShareWatch shares;
     LastingFailures lasting;
     TransactionWatch transactions;
     const bool has_agents = !parts.view()->agentless;
@@ -196,7 +268,7 @@ net::awaitable<void> keep_lag(boost::asio::io_context& loop, const GateParts& pa
                 cluster.agents = borrow_agents(loop, parts.agent);
             }
             GroupReader reader(broker_agents(cluster), 5s);
-            reading = read_lag(reader, tracker, losses, reports, parts.clock);
+            reading = read_lag(reader, watches, reports, parts.clock);
             failures = reader.failures();
             if (!has_agents) {
                 transactions.take_loads(find_transaction_loads(reader.brokers()),
@@ -211,15 +283,25 @@ net::awaitable<void> keep_lag(boost::asio::io_context& loop, const GateParts& pa
         reading.taken = began;
         reading.took = parts.clock.steady() - began;
         usage.lag = std::move(reading);
+        const auto share_groups = std::exchange(watches.share_groups, {});
+        std::optional<ShareAcknowledgments> acknowledged;
+        if (has_agents && !share_groups.empty()) {
+            acknowledged = co_await read_acknowledgments(parts);
+        }
+        if (auto event = shares.update(share_groups, acknowledged, parts.clock.steady())) {
+            watches.events.push_back(*std::move(event));
+        }
         auto notices = lasting.update(failures, *parts.view(), began);
         for (const auto& more : {transactions.notices(parts.clock.steady()), usage.topic_notices,
                                  stalled_group_notices(usage.lag.groups),
                                  unassigned_partition_notices(usage.lag.groups),
-                                 losses.notices(parts.clock.steady())}) {
+                                 watches.offsets.notices(), shares.notices(parts.clock.steady()),
+                                 watches.losses.notices(parts.clock.steady(),
+                                                        topics_that_expire_early(*parts.view()))}) {
             notices.insert(notices.end(), more.begin(), more.end());
         }
         upkeep.set_notices(std::move(notices));
-        for (const auto& event : losses.take_events()) {
+        for (const auto& event : std::exchange(watches.events, {})) {
             upkeep.tell(event);
         }
         co_await pause_after(usage.lag.took);

@@ -60,6 +60,20 @@ groups:
         annotations:
           summary: A node's disk holds up its clients ({{ $labels.code }})
           description: Run `ballast health` to see the node, the directory, and whether the broker can be stopped.
+      - alert: KafkaCanaryFailing
+        expr: ballast_canary_failing > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: Writes to {{ $labels.node }} fail or lose packets
+          description: Run `ballast health` to see what is known about its network, disks and CPU.
+      - alert: KafkaFencedBrokerTakesWrites
+        expr: ballast_cluster_findings{code="FENCED_BROKER_TAKES_WRITES", severity!="info"} > 0
+        for: 15s
+        labels: {severity: critical}
+        annotations:
+          summary: A broker acknowledges writes that will be lost
+          description: Run `ballast health` to see the broker, and stop it.
       - alert: BallastDeclarationsOutdated
         expr: ballast_cluster_findings{code="DECLARATIONS_OUTDATED", severity!="info"} > 0
         for: 15m
@@ -110,7 +124,7 @@ groups:
           summary: A node cannot read or write some of its data ({{ $labels.code }})
           description: Run `ballast health` to see the damaged copy, and whether a sound one exists.
       - alert: KafkaBackgroundWorkStopped
-        expr: ballast_cluster_findings{code=~"COMPACTION_STOPPED|THREAD_DEAD|REPLICATION_FAILED|LEADER_UNREACHABLE", severity!="info"} > 0
+        expr: ballast_cluster_findings{code=~"COMPACTION_STOPPED|THREAD_DEAD|REMOTE_INDEX_STOPPED|REPLICATION_FAILED|LEADER_UNREACHABLE", severity!="info"} > 0
         for: 5m
         labels: {severity: warning}
         annotations:

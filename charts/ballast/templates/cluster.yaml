@@ -2,7 +2,7 @@
 {{- /* The document, which is the wish, and who is who. */ -}}
 {{- $name := include "ballast.name" . -}}
 {{- $document := dict "apiVersion" "ballast/v1" "name" $name "logging" .Values.logging -}}
-{{- range $section := list "security" "authorization" "secrets" "tls" "kerberos" "oauth" "healing" "topics" "acls" "quotas" "groups" "confirmAccess" -}}
+{{- range $section := list "security" "authorization" "secrets" "tls" "kerberos" "oauth" "healing" "canary" "topics" "acls" "quotas" "groups" "confirmAccess" -}}
 {{- with index $.Values $section -}}
 {{- $_ := set $document $section . -}}
 {{- end -}}

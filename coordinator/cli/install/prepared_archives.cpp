@@ -83,9 +83,10 @@ Result<void> release_brokers(const ClusterFolder& folder, const document::Docume
                                 count, join(names, ", "), count > kListed ? " ..." : "",
                                 after.kafka.replicas));
     }
-    return std::ranges::count(topics, kafka::kCanaryTopic, &kafka::Topic::name) != 0
-               ? client.remove_canary()
-               : Result<void>();
+    const auto removed = std::ranges::count(topics, kafka::kCanaryTopic, &kafka::Topic::name) != 0
+                             ? client.remove_canary()
+                             : Result<void>();
+    return !removed && removed.error().kind == ErrorKind::refused ? Result<void>() : removed;
 }
 
 }  // namespace ballast::cli

@@ -75,7 +75,7 @@ void learn_what_is_usual(Operation& operation, CanaryState& canaries, const Situ
 
 }  // namespace
 
-void keep_canaries(CanaryState& canaries, const Situation& now, Step& step) {
+void keep_canaries(CanaryState& canaries, bool judges_change, const Situation& now, Step& step) {
     if (now.now - canaries.ordered < kAgain) {
         return;
     }
@@ -85,7 +85,7 @@ void keep_canaries(CanaryState& canaries, const Situation& now, Step& step) {
         // One that does not run for long would only tell that its own partition is offline.
         if (node.role == Role::kafka && is_fresh(now.view, node.heard) &&
             node.intent != "stopped" && node.state != node_state::kHeld) {
-            step.orders.push_back(CanaryOrder{.node = node.name});
+            step.orders.push_back(CanaryOrder{.node = node.name, .judges_change = judges_change});
         }
     }
 }

@@ -24,7 +24,7 @@ struct CanaryState {
 };
 
 // Orders them for as long as the operation acts.
-void keep_canaries(CanaryState& canaries, const Situation& now, Step& step);
+void keep_canaries(CanaryState& canaries, bool judges_change, const Situation& now, Step& step);
 
 // Keeps the longest wait in the operation.
 void note_waits(Operation& operation, const ClusterView& view);

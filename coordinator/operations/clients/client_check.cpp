@@ -3,292 +3,289 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
-#include "common/agent_api/error_table.hpp"
-#include "common/base/plural.hpp"
+#include "common/agent_api/symptoms.hpp"
+#include "common/base/first_few.hpp"
 #include "common/base/text.hpp"
+#include "common/document/document.hpp"
+#include "coordinator/operations/clients/client_evidence.hpp"
+#include "coordinator/operations/clients/client_readings.hpp"
+#include "coordinator/operations/kinds.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/health/client_errors.hpp"
 
 namespace ballast::coordinator {
 namespace {
 
-using agent_api::ClientError;
-using agent_api::ErrorClass;
 using Outcome = ClientVerdict::Outcome;
 
-// The agents read the counters every 5 s. The first broker is watched longer than the others.
-struct WatchLength {
-    std::chrono::seconds time;
-    int readings;
-};
-constexpr WatchLength kFirstWatch{std::chrono::seconds{8}, 2};
-constexpr WatchLength kLaterWatch{std::chrono::seconds{6}, 1};
+// The first broker is watched longest. It stays under watch while the others get the change.
+constexpr std::chrono::milliseconds kFirstWatch{8000};
+constexpr std::chrono::milliseconds kLaterWatch{1500};
+constexpr std::chrono::seconds kReadingPeriod{1};
 constexpr std::chrono::seconds kLongestWatch{20};
-constexpr int kLastingReadings = 3;
-constexpr std::int64_t kLeastFailures = 3;
-// An old error counts as new only if it is this many times as frequent within the watch as in the
-// ten minutes before it.
-constexpr std::int64_t kTimesMore = 10;
-constexpr std::int64_t kLeastOfOldError = 100;
-constexpr std::size_t kMostEarlierErrors = 500;
-// With this key among the earlier errors, not all topics and rejections are known.
-constexpr const char* kTooManyDetails = "*";
+constexpr ProofTimes kTrialProof{.error = std::chrono::seconds{1},
+                                 .silence = std::chrono::seconds{3}};
+constexpr ProofTimes kRollProof{.error = std::chrono::seconds{5},
+                                .silence = std::chrono::seconds{60}};
+constexpr std::size_t kShownFailures = 5;
 
-std::span<const ClientError> errors_of(const ClusterView& view, const NodeView& node) {
-    const auto* const clients = client_errors_of(view, node);
-    return clients == nullptr ? std::span<const ClientError>() : clients->errors;
+// A broker that was down when its turn came has the change too.
+std::vector<std::string> restarted_brokers(const Operation& operation, const ClusterView& view) {
+    std::vector<std::string> names;
+    for (const auto& node : operation.nodes) {
+        const auto* const seen =
+            node.role == Role::kafka && node.began && node.turn != Turn::waiting
+                ? find_node(view, node.name)
+                : nullptr;
+        if (operation.work.kind == OperationKind::apply && seen != nullptr &&
+            !seen->incarnation.empty() && seen->incarnation != node.incarnation &&
+            seen->config_revision == operation.work.document.revision) {
+            names.push_back(node.name);
+        }
+    }
+    return names;
 }
 
-void observe(ClientWatch& watch, const ClusterView& view) {
-    for (const auto& node : view.nodes) {
-        const auto* const clients = client_errors_of(view, node);
-        if (clients == nullptr) {
-            continue;
+std::vector<std::string> changed_settings(const Work& work) {
+    constexpr std::string_view kConfig = "kafka.config.";
+    std::vector<std::string> names;
+    if (work.kind != OperationKind::apply) {
+        for (const auto& setting : work.document.settings) {
+            names.push_back(setting.name);
         }
-        auto& broker = watch.brokers[node.name];
-        const bool is_first = broker.incarnation != node.incarnation || broker.reading == 0 ||
-                              clients->reading < broker.reading;
-        if (!is_first && clients->reading == broker.reading) {
-            continue;
+        return work.kind == OperationKind::settings ? names : std::vector<std::string>();
+    }
+    const auto before = document::read_accepted(work.document.before, "");
+    const auto after = document::read_accepted(work.document.text, "");
+    for (const auto& change :
+         before&& after ? document::changes(*before, *after) : std::vector<document::Change>()) {
+        if (!change.key.starts_with(kConfig)) {
+            return {};
         }
-        ErrorCounts counts;
-        for (const auto& error : clients->errors) {
-            const auto key = error_key(error);
-            const auto rise = (counts[key] = error.count) - broker.last[key];
-            if (!is_first && rise > 0) {
-                broker.rises[key].count += rise;
-                ++broker.rises[key].readings;
+        names.push_back(change.key.substr(kConfig.size()));
+    }
+    return names;
+}
+
+// Such settings affect only new connections.
+bool concerns_logins(const ClientWatch& watch) {
+    constexpr std::array kWords{"connection", "sasl", "ssl"};
+    return watch.settings && std::ranges::any_of(*watch.settings, [&](const std::string& name) {
+               return std::ranges::any_of(kWords, [&](auto word) { return name.contains(word); });
+           });
+}
+
+void tell_what_is_unproven(Operation& operation, const ClientWatch& watch,
+                           const ClientEvidence& evidence, WallTime at) {
+    if (!evidence.remarks.empty()) {
+        operation.tell(at, "warning: these errors are new, but do not count against the change: " +
+                               first_few(evidence.remarks, kShownFailures));
+    }
+    std::set<std::string> unwritten;
+    bool is_known = false;
+    for (const auto& [name, broker] : watch.brokers) {
+        is_known = is_known || (broker.changed && broker.last && broker.last->clients->traffic);
+        for (const auto& [topic, awaited] : broker.awaited) {
+            const bool is_tested = std::ranges::any_of(watch.brokers, [&](const auto& other) {
+                return other.second.changed && other.second.usual &&
+                       other.second.usual->contains(topic) && !other.second.awaited.contains(topic);
+            });
+            if (!is_tested) {
+                unwritten.insert(topic);
             }
         }
-        broker.incarnation = node.incarnation;
-        broker.reading = clients->reading;
-        broker.readings += is_first ? 0 : 1;
-        broker.last = std::move(counts);
+    }
+    if (!is_known) {
+        return;
+    }
+    if (!watch.has_traffic) {
+        operation.tell(at,
+                       "no application wrote to a changed broker or committed there, so the "
+                       "change is not tested");
+    } else if (!unwritten.empty()) {
+        operation.tell(at, fmt::format("the change is not tested for {}, whose writes have not "
+                                       "come back so far",
+                                       first_few(unwritten, kShownFailures)));
+    }
+    if (watch.has_traffic && watch.had_commits && !watch.has_commit) {
+        operation.tell(at,
+                       "no commit has succeeded on a changed broker so far, so the change is not "
+                       "tested for commits");
+    }
+    if (concerns_logins(watch) && !watch.has_login) {
+        operation.tell(at,
+                       "no client logged in to a changed broker, so the change is not tested for "
+                       "new connections");
     }
 }
 
-// Compares one changed broker with the past and with the unchanged brokers.
-class ErrorComparison {
-  public:
-    ErrorComparison(const ClientCheck& check, const ClientWatch& watch, const ClusterView& view,
-                    std::span<const std::string> changed)
-        : check_(check) {
-        for (const auto& node : view.nodes) {
-            const auto seen = watch.brokers.find(node.name);
-            if (std::ranges::count(changed, node.name) > 0 || seen == watch.brokers.end()) {
-                continue;
-            }
-            for (const auto& error : errors_of(view, node)) {
-                const auto key = error_key(error);
-                const auto earlier = check.earlier.find(key);
-                const auto count = recent_elsewhere_[key] += error.recent;
-                if (seen->second.rises.contains(key) ||
-                    count > (earlier == check.earlier.end() ? 0 : earlier->second)) {
-                    rises_elsewhere_.insert(key);
-                }
-            }
-        }
-    }
-
-    // Whether the error could count against the change at all.
-    bool is_relevant(const ClientError& error) const {
-        const auto kind = agent_api::classify_error(error.request, error.error);
-        return (kind == ErrorClass::failure || kind == ErrorClass::retriable) &&
-               !check_.accepted.contains(error_key(error));
-    }
-
-    bool is_new(const ClientError& error, const ClientWatch::Rise& rise) const {
-        const auto key = error_key(error);
-        const auto earlier = check_.earlier.find(key);
-        if (check_.suspects.contains(key)) {
-            return true;
-        }
-        if (error.is_detail()) {
-            return !check_.accepted.contains(key) && !rises_elsewhere_.contains(key) &&
-                   earlier == check_.earlier.end() && !check_.earlier.contains(kTooManyDetails);
-        }
-        return !rises_elsewhere_.contains(key) &&
-               (earlier == check_.earlier.end() ||
-                (rise.count >= kLeastOfOldError && rise.count > kTimesMore * earlier->second));
-    }
-
-  private:
-    const ClientCheck& check_;
-    ErrorCounts recent_elsewhere_;
-    ErrorKeys rises_elsewhere_;
+struct WatchRule {
+    std::chrono::milliseconds length;
+    ProofTimes proof;
+    bool is_last;
 };
-
-struct ErrorEvidence {
-    ErrorKeys blamed;
-    std::vector<std::string> failures;
-    bool is_undecided = false;  // A new error has occurred, but not often enough yet.
-
-    void weigh(const NodeView& node, std::span<const ClientError> errors,
-               const ClientWatch::Broker& seen, const ErrorComparison& comparison) {
-        for (const auto& error : errors) {
-            const auto rise = seen.rises.find(error_key(error));
-            if (error.is_detail() || rise == seen.rises.end() || !comparison.is_relevant(error)) {
-                continue;
-            }
-            const bool is_final =
-                agent_api::classify_error(error.request, error.error) == ErrorClass::failure;
-            const bool counts =
-                comparison.is_new(error, rise->second) && is_proven(error, rise->second, is_final);
-            // An error that another topic or client has had before is new for this one.
-            std::vector<std::string> details;
-            for (const auto& other : errors) {
-                const auto of_detail = seen.rises.find(error_key(other));
-                if (counts_error(other, error) && of_detail != seen.rises.end() &&
-                    comparison.is_new(other, of_detail->second) &&
-                    (counts || is_proven(other, of_detail->second, is_final && other.rejection))) {
-                    details.push_back(describe_detail(other));
-                    blamed.insert(of_detail->first);
-                }
-            }
-            if (counts || !details.empty()) {
-                blamed.insert(rise->first);
-                failures.push_back(describe(node, error, rise->second.count, std::move(details)));
-            }
-        }
-    }
-
-    bool is_proven(const ClientError& error, const ClientWatch::Rise& rise, bool is_final) {
-        if (rise.readings >= kLastingReadings || (is_final && rise.count >= kLeastFailures)) {
-            return true;
-        }
-        is_undecided = is_undecided || error.quiet.count() == 0;
-        return false;
-    }
-
-    static std::string describe(const NodeView& node, const ClientError& error, std::int64_t count,
-                                std::vector<std::string> details) {
-        constexpr std::size_t kShownDetails = 5;
-        const auto all = details.size();
-        details.resize(std::min(all, kShownDetails));
-        return fmt::format(
-            "{} on {} ({}{}{}{})",
-            error.request == agent_api::kLogin
-                ? fmt::format("logins to the listener {} fail", error.listener)
-                : fmt::format("{} requests fail with {}", error.request, error.error),
-            node.name, counted(count, "time"), all == 0 ? "" : ": ", join(details, ", "),
-            all > details.size() ? ", ..." : "");
-    }
-};
-
-bool is_measured(const ClusterView& view) {
-    return std::ranges::any_of(
-        view.nodes, [&](const NodeView& node) { return client_errors_of(view, node) != nullptr; });
-}
 
 ClientVerdict judge_clients(Operation& operation, ClientWatch& watch, const Situation& now,
-                            std::span<const std::string> changed, WatchLength length) {
+                            const WatchRule& rule) {
     auto& check = operation.clients;
     check.accepted.merge(std::exchange(check.blamed, {}));
-    if (operation.work.options.allow_client_errors || (!watch.since && !is_measured(now.view))) {
+    const auto since = *(watch.since = watch.since.value_or(now.now));
+    auto evidence = weigh_clients(check, watch, now.view, now.now, rule.proof);
+    if (watch.failure.empty() && !evidence.failures.empty()) {
+        evidence.failures.resize(std::min(evidence.failures.size(), kShownFailures));
+        watch.failure = "with the new configuration, " + join(evidence.failures, " and ");
+        watch.blamed = std::move(evidence.blamed);
+    }
+    if (!watch.failure.empty()) {
+        return {.outcome = Outcome::failed, .failure = watch.failure};
+    }
+    const auto watched = now.now - since;
+    if ((evidence.is_pending && watched < kLongestWatch + rule.proof.silence) ||
+        (evidence.is_undecided && watched < kLongestWatch)) {
+        return {.outcome = Outcome::suspected};
+    }
+    if (check.has_passed) {
         return {.outcome = Outcome::passed};
     }
-    const auto watched = now.now - *(watch.since = watch.since.value_or(now.now));
-    observe(watch, now.view);
-    const ErrorComparison comparison(check, watch, now.view, changed);
-    ErrorEvidence evidence;
-    std::vector<std::string> unread;
-    for (const auto& name : changed) {
-        const auto* const node = find_node(now.view, name);
-        const auto& seen = watch.brokers[name];
-        if (node != nullptr) {
-            evidence.weigh(*node, errors_of(now.view, *node), seen, comparison);
-        }
-        if (seen.readings < length.readings) {
-            unread.push_back(name);
-        }
-    }
-    // An error that the other brokers have too shows there with their next reading.
-    const bool is_compared = std::ranges::all_of(watch.brokers, [&](const auto& entry) {
-        return entry.second.readings > 0 || watched >= length.time;
+    const auto unread = std::ranges::find_if(now.view.nodes, [&](const NodeView& node) {
+        const auto seen = watch.brokers.find(node.name);
+        return seen != watch.brokers.end() && seen->second.changed &&
+               node.state == node_state::kServing &&
+               seen->second.read < since + rule.length - kReadingPeriod;
     });
-    if (!evidence.failures.empty() && is_compared) {
-        constexpr std::size_t kShownFailures = 5;
-        evidence.failures.resize(std::min(evidence.failures.size(), kShownFailures));
-        check.blamed = std::move(evidence.blamed);
-        return {.outcome = Outcome::failed,
-                .failure = "with the new configuration, " + join(evidence.failures, " and ")};
-    }
-    if (watched < length.time ||
-        (watched < kLongestWatch && (evidence.is_undecided || !unread.empty()))) {
+    if (watched < rule.length || (unread != now.view.nodes.end() && watched < kLongestWatch)) {
         return {};
     }
-    if (!unread.empty()) {
+    if (unread != now.view.nodes.end()) {
         operation.tell(now.wall, fmt::format("warning: the errors that {} returns to clients could "
                                              "not be read, so they are not checked",
-                                             unread.front()));
+                                             unread->name));
     }
+    if (rule.is_last) {
+        tell_what_is_unproven(operation, watch, evidence, now.wall);
+    }
+    check.has_passed = true;
     return {.outcome = Outcome::passed};
 }
 
-void halt_for_clients(Operation& operation, WallTime at, const std::string& failure,
+void halt_for_clients(Operation& operation, const ClientWatch& watch, WallTime at,
                       std::string_view way_back) {
     apply(operation, OperationEvent::lost, at,
           fmt::format("{0}. To accept these errors, run `ballast operations "
                       "resume {1}`. {2}",
-                      failure, operation.id, way_back));
+                      watch.failure, operation.id, way_back));
     operation.code = kClientErrors;
+    operation.clients.blamed = watch.blamed;
+}
+
+// Whether what that key names has gone on in two readings since the settings were taken back.
+bool goes_on(const ClientWatch& watch, const std::string& key) {
+    return std::ranges::any_of(watch.brokers, [&](const auto& entry) {
+        const auto& broker = entry.second;
+        const auto rise = broker.rises.find(key);
+        return rise != broker.rises.end() && rise->second.readings >= 2;
+    });
+}
+
+bool is_still_silent(const ClientWatch& watch, const std::string& key) {
+    return std::ranges::any_of(watch.brokers, [&](const auto& entry) {
+        return std::ranges::any_of(entry.second.awaited, [&](const auto& awaited) {
+            return silence_key(awaited.first) == key;
+        });
+    });
 }
 
 }  // namespace
 
-void begin_client_check(Operation& operation, ClientWatch& watch, const ClusterView& view,
-                        std::string_view changed) {
-    watch = {};
-    operation.clients.has_passed = false;
-    auto& earlier = operation.clients.earlier;
-    ErrorCounts recent;
-    for (const auto& node : view.nodes) {
-        const auto errors =
-            node.name == changed ? std::span<const ClientError>() : errors_of(view, node);
-        for (const auto& error : errors) {
-            recent[error_key(error)] += error.recent;
-        }
-        if (std::cmp_greater_equal(std::ranges::count_if(errors, &ClientError::is_detail),
-                                   agent_api::kMostErrorDetails)) {
-            earlier[kTooManyDetails] = 1;
-        }
+bool is_judged(const Operation& operation, const ClusterView& view) {
+    const auto& work = operation.work;
+    return (work.kind == OperationKind::apply ||
+            row_of(work.kind).turns.procedure == Procedure::settings) &&
+           !work.options.allow_client_errors && !work.document.rollout.is_repair &&
+           std::ranges::any_of(view.nodes, [](const NodeView& node) {
+               return node.role == Role::kafka && node.symptoms;
+           });
+}
+
+void observe_clients(const Operation& operation, ClientWatch& watch, const Situation& now) {
+    if (!is_judged(operation, now.view)) {
+        return;
     }
-    // A restarted broker has forgotten its errors, so those from before the first one stay.
-    for (const bool of_details : {false, true}) {
-        for (const auto& node : view.nodes) {
-            for (const auto& error : errors_of(view, node)) {
-                const auto count = recent.find(error_key(error));
-                if (count != recent.end() && error.is_detail() == of_details) {
-                    const bool fits = !of_details || earlier.size() < kMostEarlierErrors ||
-                                      earlier.contains(count->first);
-                    auto& known = earlier[fits ? count->first : kTooManyDetails];
-                    known = std::max(known, count->second);
-                }
+    if (watch.operation != operation.id) {
+        watch = {.operation = operation.id};
+    }
+    if (!watch.settings) {
+        watch.settings = changed_settings(operation.work);
+    }
+    const auto restarted = restarted_brokers(operation, now.view);
+    if (operation.work.kind == OperationKind::apply) {
+        // With each further step of the configuration, all brokers are unchanged again.
+        for (auto& [name, broker] : watch.brokers) {
+            const auto node = std::ranges::find(operation.nodes, name, &OperationNode::name);
+            if (broker.changed && (node == operation.nodes.end() || node->turn == Turn::waiting)) {
+                broker.changed.reset();
+                broker.awaited.clear();
             }
         }
     }
+    take_client_readings(watch, now.view, now.now, restarted);
+}
+
+bool awaits_usual_traffic(const Operation& operation, const ClientWatch& watch,
+                          const Situation& now, Step& step) {
+    constexpr std::chrono::seconds kFirstReading{2};
+    const auto lacks_traffic = [&](const NodeView& node) {
+        const auto* const clients = client_errors_of(now.view, node);
+        return node.role == Role::kafka && node.state == node_state::kServing &&
+               (clients == nullptr || !clients->traffic);
+    };
+    if (!is_judged(operation, now.view) ||
+        now.now - watch.began.value_or(now.now) >= kFirstReading ||
+        std::ranges::none_of(now.view.nodes, lacks_traffic)) {
+        return false;
+    }
+    step.waits = {{.code = "WATCHING_CLIENTS", .message = "noting which topics are written"}};
+    return true;
+}
+
+void note_errors_so_far(Operation& operation, const ClientWatch& watch, const ClusterView& view) {
+    if (is_judged(operation, view)) {
+        note_earlier_errors(operation.clients.earlier, watch, view);
+    }
+}
+
+void begin_client_watch(Operation& operation, ClientWatch& watch) {
+    operation.clients.has_passed = false;
+    watch.since.reset();
 }
 
 ClientVerdict judge_trial(Operation& operation, ClientWatch& watch, const Situation& now,
                           std::span<const std::string> changed) {
     const auto& rollout = operation.work.document.rollout;
-    if (operation.clients.has_passed || rollout.is_repair ||
-        operation.state != OperationState::running) {
+    if (!is_judged(operation, now.view)) {
         return {.outcome = Outcome::passed};
     }
     if (changed.empty()) {
-        watch = {};
+        watch.since.reset();
         return {};
     }
-    auto verdict = judge_clients(
-        operation, watch, now, changed,
-        rollout.has_spread && !rollout.trial_node.empty() ? kLaterWatch : kFirstWatch);
-    operation.clients.has_passed = verdict.outcome == Outcome::passed;
+    for (const auto& name : changed) {
+        note_changed(watch.brokers[name], now.now);
+    }
+    const bool has_been_tried = rollout.has_spread && !rollout.trial_node.empty();
+    auto verdict = judge_clients(operation, watch, now,
+                                 {.length = has_been_tried ? kLaterWatch : kFirstWatch,
+                                  .proof = rollout.is_protective ? kRollProof : kTrialProof,
+                                  .is_last = rollout.has_spread});
+    if (verdict.outcome == Outcome::failed) {
+        operation.clients.blamed = watch.blamed;
+    }
     if (verdict.outcome == Outcome::failed && rollout.is_protective) {
         halt_for_clients(
-            operation, now.wall, verdict.failure,
+            operation, watch, now.wall,
             fmt::format("The change is not taken back, because it tightens security or protects "
                         "records; `ballast operations cancel {}` {}",
                         operation.id,
@@ -299,52 +296,83 @@ ClientVerdict judge_trial(Operation& operation, ClientWatch& watch, const Situat
     return verdict;
 }
 
-bool waits_for_clients(Operation& operation, ClientWatch& watch, const Situation& now, Step& step) {
-    const auto& document = operation.work.document;
-    if (operation.work.kind != OperationKind::apply || document.rollout.is_repair ||
-        operation.state != OperationState::running || operation.clients.has_passed) {
-        return false;
+Outcome judge_take_back(Operation& operation, ClientWatch& watch, const Situation& now) {
+    // The first readings still have requests from before.
+    constexpr std::chrono::seconds kTakeBackShows{2};
+    constexpr std::chrono::seconds kExperiment{12};
+    auto& check = operation.clients;
+    if (check.is_repeated || check.blamed.empty() || operation.state != OperationState::running) {
+        return Outcome::failed;
     }
-    // A broker that was down when its turn came had no clients to compare with.
-    std::vector<const OperationNode*> restarted;
-    for (const auto& node : operation.nodes) {
-        if (node.role == Role::kafka && node.turn == Turn::done && node.began &&
-            !node.incarnation.empty()) {
-            restarted.push_back(&node);
+    const auto passed = now.now - *(watch.taken_back = watch.taken_back.value_or(now.now));
+    if (passed <= kTakeBackShows) {
+        for (auto& [name, broker] : watch.brokers) {
+            broker.rises.clear();
+        }
+        return Outcome::watching;
+    }
+    const bool is_over = passed >= kExperiment;
+    if (!std::ranges::all_of(check.blamed, [&](const std::string& key) {
+            return goes_on(watch, key) || (is_over && is_still_silent(watch, key));
+        })) {
+        return is_over ? Outcome::failed : Outcome::watching;
+    }
+    // The errors are among the earlier ones at the next trial, so other topics still count.
+    for (const auto& key : std::exchange(check.blamed, {})) {
+        check.suspects.erase(key);
+        if (is_still_silent(watch, key)) {
+            check.accepted.insert(key);
         }
     }
-    std::ranges::sort(restarted, std::greater(), &OperationNode::began);
-    std::vector<std::string> changed;
-    for (const auto* const node : restarted) {
-        if (const auto* const seen = find_node(now.view, node->name);
-            node->began == restarted.front()->began && seen != nullptr &&
-            seen->state == node_state::kServing) {
-            changed.push_back(node->name);
-        }
+    check.is_repeated = true;
+    watch = {.operation = operation.id};
+    return Outcome::passed;
+}
+
+ClientVerdict judge_restarted(Operation& operation, ClientWatch& watch, const Situation& now,
+                              Step& step) {
+    if (operation.work.kind != OperationKind::apply || !is_judged(operation, now.view)) {
+        return {.outcome = Outcome::passed};
     }
-    if (changed.empty()) {
-        return false;
+    // A pause or a cancel ends the watch, but must not turn a suspicion into a success.
+    if (operation.state != OperationState::running) {
+        const auto evidence =
+            weigh_clients(operation.clients, watch, now.view, now.now, kRollProof);
+        return {.outcome = evidence.is_pending || !evidence.failures.empty() ? Outcome::suspected
+                                                                             : Outcome::passed};
     }
-    const auto verdict = judge_clients(operation, watch, now, changed,
-                                       restarted.size() == 1 ? kFirstWatch : kLaterWatch);
-    if (verdict.outcome == Outcome::failed) {
-        halt_for_clients(
-            operation, now.wall, verdict.failure,
-            fmt::format(
-                fmt::runtime(operation.parent.empty()
-                                 ? "To go back, run `ballast operations cancel {0}` and then "
-                                   "`ballast operations rollback {0}`"
-                                 : "To stop here, run `ballast operations cancel {0}`"),
-                operation.id));
-    } else if (verdict.outcome == Outcome::watching) {
-        step.waits = {{.code = "WATCHING_CLIENTS",
-                       .message = fmt::format("checking that {} serves its clients with the new "
-                                              "configuration",
-                                              changed.back()),
-                       .node = changed.back()}};
+    const auto is_done = [&](const std::string& name) {
+        const auto node = std::ranges::find(operation.nodes, name, &OperationNode::name);
+        return node->turn == Turn::done && !node->incarnation.empty();
+    };
+    const auto restarted = restarted_brokers(operation, now.view);
+    const auto done = std::ranges::count_if(restarted, is_done);
+    if (done == 0) {
+        return {.outcome = Outcome::passed};
     }
-    operation.clients.has_passed = verdict.outcome == Outcome::passed;
-    return !operation.clients.has_passed;
+    const bool is_last = std::ranges::all_of(
+        operation.nodes, [](const OperationNode& node) { return node.turn == Turn::done; });
+    auto verdict = judge_clients(
+        operation, watch, now,
+        {.length = done == 1 ? kFirstWatch : kLaterWatch, .proof = kRollProof, .is_last = is_last});
+    if (verdict.outcome == Outcome::watching || verdict.outcome == Outcome::suspected) {
+        step.waits.push_back({.code = "WATCHING_CLIENTS",
+                              .message = fmt::format(
+                                  "checking that the clients of {} work with the new configuration",
+                                  first_few(restarted, kShownFailures))});
+        verdict.outcome = done == 1 ? Outcome::suspected : verdict.outcome;
+    }
+    return verdict;
+}
+
+void halt_rolling_change(Operation& operation, const ClientWatch& watch, WallTime at) {
+    halt_for_clients(
+        operation, watch, at,
+        fmt::format(fmt::runtime(operation.parent.empty()
+                                     ? "To go back, run `ballast operations cancel {0}` and then "
+                                       "`ballast operations rollback {0}`"
+                                     : "To stop here, run `ballast operations cancel {0}`"),
+                    operation.id));
 }
 
 ErrorKeys find_suspect_errors(const std::deque<Operation>& operations, const ClusterView& view,

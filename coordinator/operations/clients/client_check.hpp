@@ -11,13 +11,25 @@ namespace ballast::coordinator {
 
 inline constexpr const char* kClientErrors = "CLIENT_ERRORS";
 
-// Call this just before more brokers get a change. `changed` names a trial's broker, whose errors
-// are no excuse for theirs.
-void begin_client_check(Operation& operation, ClientWatch& watch, const ClusterView& view,
-                        std::string_view changed = {});
+// Whether the operation is a change that its clients can stop.
+bool is_judged(const Operation& operation, const ClusterView& view);
+
+// Call this first in every step.
+void observe_clients(const Operation& operation, ClientWatch& watch, const Situation& now);
+
+// The first change waits until the agents have said which topics are written.
+bool awaits_usual_traffic(const Operation& operation, const ClientWatch& watch,
+                          const Situation& now, Step& step);
+
+// Call this just before more brokers get a change, so that their errors until then are no news.
+void note_errors_so_far(Operation& operation, const ClientWatch& watch, const ClusterView& view);
+
+// The brokers that were changed last have yet to be watched.
+void begin_client_watch(Operation& operation, ClientWatch& watch);
 
 struct ClientVerdict {
-    enum class Outcome : std::uint8_t { watching, passed, failed };
+    // A suspected change gets no further broker's leaders, whereas a watched one may.
+    enum class Outcome : std::uint8_t { watching, suspected, passed, failed };
     Outcome outcome = Outcome::watching;
     std::string failure = {};  // "Produce requests fail with INVALID_TIMESTAMP on kafka-1 (...)"
 };
@@ -27,9 +39,15 @@ struct ClientVerdict {
 ClientVerdict judge_trial(Operation& operation, ClientWatch& watch, const Situation& now,
                           std::span<const std::string> changed);
 
-// Judges the brokers that a rolling change has restarted last. It returns true if the operation
-// must not go on.
-bool waits_for_clients(Operation& operation, ClientWatch& watch, const Situation& now, Step& step);
+// Call this once the settings are gone again. They have passed if all that was held against them
+// goes on without them. The trial is then repeated, but only once.
+ClientVerdict::Outcome judge_take_back(Operation& operation, ClientWatch& watch,
+                                       const Situation& now);
+
+// Judges all brokers that a rolling change has restarted, and adds its wait to the step.
+ClientVerdict judge_restarted(Operation& operation, ClientWatch& watch, const Situation& now,
+                              Step& step);
+void halt_rolling_change(Operation& operation, const ClientWatch& watch, WallTime at);
 
 // The errors for which earlier operations were stopped, and that their changes may have caused.
 ErrorKeys find_suspect_errors(const std::deque<Operation>& operations, const ClusterView& view,

@@ -193,6 +193,9 @@ constexpr std::array kErrorKeyLists{std::pair("blamed", &ClientCheck::blamed),
 
 void put_client_check(const ClientCheck& check, Json::Value& out) {
     out["passed"] = check.has_passed;
+    if (check.is_repeated) {
+        out["repeated"] = true;
+    }
     for (const auto& [key, count] : check.earlier) {
         out["earlier"].append(json_object({{"error", key}, {"count", Json::Int64{count}}}));
     }
@@ -206,6 +209,7 @@ void put_client_check(const ClientCheck& check, Json::Value& out) {
 Result<ClientCheck> read_client_check(const JsonView& view) {
     ClientCheck check;
     TRY(check.has_passed, view.boolean_or("passed", false));
+    TRY(check.is_repeated, view.boolean_or("repeated", false));
     TRY(const auto earlier, view.objects("earlier"));
     for (const auto& entry : earlier) {
         TRY(const auto key, entry.string("error"));

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "common/base/plural.hpp"
+#include "common/kafka/canary_topic_name.hpp"
 #include "coordinator/model/node_symptoms.hpp"
 #include "coordinator/operations/leaders/handover.hpp"
 #include "coordinator/operations/leaders/replica_orders.hpp"
@@ -129,13 +130,12 @@ void skip_warm_up(LeaderState& leaders) {
 }
 
 bool have_canaries_passed(const LeaderState& leaders, const ClusterView& view) {
-    // A canary writes this often, so such a record was written after the election.
-    constexpr std::chrono::milliseconds kCanaryPeriod{200};
+    // Such a record was written after the election.
     return leaders.served >= leaders.elected &&
            std::ranges::all_of(view.nodes, [&](const NodeView& node) {
                return node.role != Role::kafka ||
                       (node.heard && node.clients_wait &&
-                       *node.heard - *node.clients_wait > leaders.served + kCanaryPeriod);
+                       *node.heard - *node.clients_wait > leaders.served + kafka::kCanaryPeriod);
            });
 }
 

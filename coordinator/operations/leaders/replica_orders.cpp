@@ -1,7 +1,6 @@
 #include "coordinator/operations/leaders/replica_orders.hpp"
 
 #include <algorithm>
-#include "common/kafka/canary_topic_name.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
 
@@ -34,7 +33,7 @@ std::optional<std::size_t> ReorderedPartitions::find(const PartitionMove& move) 
 }
 
 bool is_canary(const PartitionTable& table, std::size_t place) {
-    return table.topics()[table.at(place).topic].name == kafka::kCanaryTopic;
+    return table.at(place).is_canary;
 }
 
 std::vector<std::int32_t> replica_ids(const PartitionTable& table, std::size_t place) {

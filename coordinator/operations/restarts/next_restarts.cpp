@@ -10,6 +10,7 @@
 #include "coordinator/operations/clients/client_check.hpp"
 #include "coordinator/operations/kinds.hpp"
 #include "coordinator/operations/leaders/handover.hpp"
+#include "coordinator/operations/leaders/leaders_return.hpp"
 #include "coordinator/operations/restarts/repair_starts.hpp"
 #include "coordinator/plan/changes/controller_switch.hpp"
 #include "coordinator/plan/evidence.hpp"
@@ -108,6 +109,27 @@ bool waits_for_controller_port(Operation& operation, const Batch& batch, Restart
     return true;
 }
 
+// A broker that has handed over in vain gets its leaders back, because it still serves the clients.
+bool have_leaders_returned(const Operation& operation, const RestartParts& parts,
+                           const Situation& now, Step& step) {
+    std::vector<std::size_t> away;
+    bool has_handed_over = false;
+    for (const auto& node : operation.nodes) {
+        if (const auto* const seen = find_node(now.view, node.name);
+            node.turn == Turn::waiting && node.tries > 0 && seen != nullptr && seen->ready) {
+            has_handed_over = true;
+            std::ranges::copy(led_by_others(now.view.kafka, seen->id), std::back_inserter(away));
+        }
+    }
+    if (has_handed_over && !operation.handover.reordered.empty()) {
+        step.waits.push_back({.code = "LEADERS_AWAY", .message = "restoring the replica order"});
+        return false;
+    }
+    skip_warm_up(parts.leaders);
+    return return_leaders(std::move(away), parts.leaders, parts.canaries.clients_may_wait, now,
+                          step) != LeadersReturn::under_way;
+}
+
 }  // namespace
 
 std::optional<Batch> next_restarts(Operation& operation, const RestartParts& parts,
@@ -128,7 +150,10 @@ std::optional<Batch> next_restarts(Operation& operation, const RestartParts& par
                 blocker.reset();
             }
         }
-        if (waits_for_clients(operation, parts.clients, now, step)) {
+        if (waits_for_clients(operation, parts,
+                              hands_over_leaders(now.view) && are_only_brokers_left(operation), now,
+                              step) ||
+            awaits_usual_traffic(operation, parts.clients, now, step)) {
             return std::nullopt;
         }
     }
@@ -172,10 +197,21 @@ std::optional<Batch> next_restarts(Operation& operation, const RestartParts& par
         operation.expected_left = plan.expected + later.expected;
     }
     tell_blind_spots(operation, now);
-    if (operation.work.kind == OperationKind::apply) {
-        begin_client_check(operation, parts.clients, now.view);
-    }
     return batch;
+}
+
+bool waits_for_clients(Operation& operation, const RestartParts& parts, bool may_hand_over,
+                       const Situation& now, Step& step) {
+    using enum ClientVerdict::Outcome;
+    const auto outcome = judge_restarted(operation, parts.clients, now, step).outcome;
+    if (outcome == watching && may_hand_over) {
+        step.waits.pop_back();
+        return false;
+    }
+    if (outcome == failed && have_leaders_returned(operation, parts, now, step)) {
+        halt_rolling_change(operation, parts.clients, now.wall);
+    }
+    return outcome != passed;
 }
 
 StopPolicy stop_policy(const Operation& operation) {

@@ -17,4 +17,9 @@ StopPolicy stop_policy(const Operation& operation);
 // Whether nodes are waiting, and each of them could be stopped as things are.
 bool can_restart_the_rest(const Operation& operation, const ClusterView& view);
 
+// Returns true if the clients of the restarted brokers hold up a change, or have halted it. With
+// `may_hand_over`, the last moments of a watch are left to the next stop.
+bool waits_for_clients(Operation& operation, const RestartParts& parts, bool may_hand_over,
+                       const Situation& now, Step& step);
+
 }  // namespace ballast::coordinator

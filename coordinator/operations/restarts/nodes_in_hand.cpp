@@ -10,6 +10,7 @@
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
 #include "coordinator/model/node_symptoms.hpp"
+#include "coordinator/operations/clients/client_check.hpp"
 #include "coordinator/operations/kinds.hpp"
 #include "coordinator/operations/leaders/handover.hpp"
 #include "coordinator/operations/leaders/leaders_return.hpp"
@@ -29,6 +30,8 @@ using std::chrono::seconds;
 constexpr seconds kOrderAgain{1};  // until an order without an answer is sent once more
 constexpr seconds kInARow{60};     // between two refusals at most
 constexpr seconds kCancelledWaits{60};
+constexpr seconds kCanaryCatchesUp{10};
+constexpr std::chrono::milliseconds kWatchOverlaps{500};
 // A node in one of these does not come back just now.
 constexpr std::array<std::string_view, 3> kInTrouble{node_state::kHeld, node_state::kBackoff,
                                                      node_state::kFrozen};
@@ -40,6 +43,7 @@ class Follower {
           restarts_(parts.restarts),
           leaders_(parts.leaders),
           canaries_(parts.canaries),
+          clients_(parts.clients),
           quiet_from_(parts.quiet_from),
           now_(now),
           step_(step) {}
@@ -59,11 +63,18 @@ class Follower {
         }
         if (!step_.waits.empty()) {
             leaders_.away = 0;  // nobody asks them to return meanwhile
+            if (still_to_stop().empty()) {
+                clients_.since.reset();
+            }
             return false;
         }
         if (!leaders_are_back(operation_, leaders_, canaries_.clients_may_wait, now_, step_)) {
+            clients_.since = clients_.since.value_or(now_.now);
             return false;
         }
+        // The watch overlaps a short return of leaders, but the last ones get a part of it too.
+        clients_.since = std::max(clients_.since.value_or(now_.now), now_.now - kWatchOverlaps);
+        operation_.clients.has_passed = false;
         for (std::size_t i = 0; i < operation_.nodes.size(); ++i) {
             if (in_hand(operation_.nodes[i])) {
                 finish(operation_.nodes[i]);
@@ -78,6 +89,7 @@ class Follower {
     RestartState& restarts_;
     LeaderState& leaders_;
     CanaryState& canaries_;
+    ClientWatch& clients_;
     SteadyTime quiet_from_;
     const Situation& now_;
     Step& step_;
@@ -284,6 +296,13 @@ class Follower {
                 watch.moved = now_.now;
                 return NodePhase::stopping;
             }
+            const auto clients = judge_restarted(operation_, clients_, now_, step_);
+            watch.refusal = clients.failure;
+            if (clients.outcome != ClientVerdict::Outcome::passed) {
+                watch.moved = now_.now;
+                return clients.failure.empty() ? NodePhase::stopping : take_back(node, watch);
+            }
+            note_errors_so_far(operation_, clients_, now_.view);
             watch.sent = now_.now;
             step_.orders.push_back(restart_order(operation_, node));
         }
@@ -391,7 +410,8 @@ class Follower {
                  fmt::format("Kafka's metadata does not show {} yet", node.name));
             return false;
         }
-        const auto behind = catching_up(kafka.partitions, seen.id);
+        const auto behind =
+            catching_up(kafka.partitions, seen.id, now_.now - *watch.served < kCanaryCatchesUp);
         if (behind.count == 0) {
             return votes_again(seen);
         }

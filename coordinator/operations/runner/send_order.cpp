@@ -124,8 +124,9 @@ net::awaitable<Result<OrderState>> deliver(Delivery to, const ReorderOrder& orde
     co_return done(co_await move_replicas(to.agent, to_request(order.moves), to.limit));
 }
 
-net::awaitable<Result<OrderState>> deliver(Delivery to, const CanaryOrder& /*order*/) {
-    co_return done(co_await agent_api::run_canary(to.agent, kCanaryLease, to.limit));
+net::awaitable<Result<OrderState>> deliver(Delivery to, const CanaryOrder& order) {
+    co_return done(
+        co_await agent_api::run_canary(to.agent, kCanaryLease, order.judges_change, to.limit));
 }
 
 net::awaitable<Result<OrderState>> deliver(Delivery to, const TrySettingsOrder& order) {

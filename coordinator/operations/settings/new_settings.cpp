@@ -1,18 +1,16 @@
 #include "coordinator/operations/settings/new_settings.hpp"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 
 #include "common/base/units.hpp"
-#include "common/document/secrets.hpp"
 #include "coordinator/operations/clients/client_check.hpp"
 #include "coordinator/operations/kinds.hpp"
 #include "coordinator/operations/restarts/repair_starts.hpp"
+#include "coordinator/operations/settings/settings_batches.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/health/failing_nodes.hpp"
-#include "coordinator/plan/stops/may_stop.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -20,43 +18,11 @@ namespace {
 using Outcome = ClientVerdict::Outcome;
 
 // The agent probes a serving broker every 5 s, and gives it 2 s.
-constexpr std::chrono::seconds kTrialTime{8};
-constexpr std::chrono::seconds kWatchAfterTrial{2};
+constexpr std::chrono::milliseconds kTrialTime{8000};
+constexpr std::chrono::milliseconds kWatchAfterTrial{1500};
 constexpr std::chrono::seconds kBrokerIsSlow{10};
 constexpr std::chrono::minutes kUndoAwaitsBroker{2};
 constexpr std::chrono::minutes kUndoEnds{5};
-
-std::string in_words(const BrokerSettings& settings) {
-    std::vector<std::string> words;
-    for (const auto& setting : settings) {
-        words.push_back(setting.value
-                            ? fmt::format("{}={}", setting.name,
-                                          document::shown_value(setting.name, *setting.value))
-                            : fmt::format("{} reset to its static value", setting.name));
-    }
-    return words.empty() ? "no restart is needed"
-                         : fmt::format("{}, without a restart", fmt::join(words, ", "));
-}
-
-Batch all_waiting(const Operation& operation) {
-    Batch batch{.why = in_words(operation.work.document.settings)};
-    for (const auto& node : operation.nodes) {
-        if (node.turn == Turn::waiting) {
-            batch.nodes.push_back(node.name);
-        }
-    }
-    return batch;
-}
-
-void begin_spread(SettingsRollout& rollout) {
-    rollout.has_spread = true;
-    for (const auto& [broker, name, value] : rollout.replaced) {
-        if (const agent_api::DynamicSetting removal{broker, name};
-            std::ranges::count(rollout.overrides, removal) == 0) {
-            rollout.overrides.push_back(removal);
-        }
-    }
-}
 
 // One step of a trial, of the change for all brokers, or of taking either back. The nodes stay in
 // progress throughout, so no pause or other operation can come between an override and its removal.
@@ -139,7 +105,7 @@ class Rollout {
     }
 
     // Whether a report shows it serving so long after it confirmed the settings.
-    bool has_lasted(const Member& member, std::chrono::seconds time) const {
+    bool has_lasted(const Member& member, std::chrono::milliseconds time) const {
         const auto since = member.broker->confirmed.value_or(now_.now);
         member.broker->confirmed = since;
         return member.seen->heard >= since + time;
@@ -256,8 +222,11 @@ class Rollout {
     // After a failure, the operation has halted or is taking the settings back.
     Outcome judge(const Members& members) {
         std::vector<std::string> changed;
+        // Settings for the whole cluster reach all brokers together.
+        const bool has_begun = std::ranges::any_of(
+            members, [](const Member& one) { return one.broker->has_settings; });
         for (const auto& member : members) {
-            if (member.node->role == Role::kafka && member.broker->has_settings) {
+            if (member.node->role == Role::kafka && has_begun) {
                 changed.push_back(member.node->name);
             }
         }
@@ -285,7 +254,8 @@ class Rollout {
             operation_.tell(now_.wall, fmt::format("{} has served with the new settings for {}",
                                                    member.node->name, format_duration(kTrialTime)));
             begin_spread(rollout_);
-            begin_client_check(operation_, parts_.clients, now_.view, member.node->name);
+            note_errors_so_far(operation_, parts_.clients, now_.view);
+            begin_client_watch(operation_, parts_.clients);
             begin_phase();
             take_in_hand(row_of(operation_.work.kind).turns, all_waiting(operation_), operation_,
                          parts_.nodes, now_);
@@ -381,7 +351,7 @@ class Rollout {
             return;
         }
         send_to_serving(members, settings);
-        if (lasting == std::ssize(members) && clients == Outcome::watching) {
+        if (lasting == std::ssize(members) && clients != Outcome::passed) {
             wait_for(members.front(), "is watched for client errors");
         } else if (lasting < std::ssize(members)) {
             // The override that is replaced may be what keeps its broker from answering.
@@ -402,6 +372,21 @@ class Rollout {
                std::ranges::any_of(members, [&](const Member& one) {
                    return !one.broker->has_settings && waited(one) >= kBrokerIsSlow;
                });
+    }
+
+    // If clients fail without the settings too, the failure is forgotten and the trial repeated.
+    bool is_experimenting() {
+        const auto outcome = judge_take_back(operation_, parts_.clients, now_);
+        if (outcome == Outcome::watching) {
+            step_.waits = {{.code = "WATCHING_CLIENTS",
+                            .message = "checking whether clients fail without the settings too"}};
+        } else if (outcome == Outcome::passed) {
+            operation_.tell(now_.wall,
+                            "that goes on without the settings, so they are tried again");
+            rollout_.failure = rollout_.failure_code = "";
+            rollout_.has_spread = false;
+        }
+        return outcome == Outcome::watching;
     }
 
     void undo(const Members& members) {
@@ -433,6 +418,9 @@ class Rollout {
             return;
         }
         step_.orders.clear();
+        if (is_undone && rollout_.failure_code == kClientErrors && is_experimenting()) {
+            return;
+        }
         rollout_.is_undoing = false;
         const auto outcome = outcome_of_undo(operation_, is_undone) +
                              (is_undone ? note_on_failing_node(operation_, now_.view) : "");
@@ -449,41 +437,6 @@ class Rollout {
 };
 
 }  // namespace
-
-std::optional<Batch> next_settings(Operation& operation, const SettingsParts& parts,
-                                   const Situation& now) {
-    auto batch = all_waiting(operation);
-    auto& rollout = operation.work.document.rollout;
-    parts.settings = {};
-    begin_client_check(operation, parts.clients, now.view);
-    if (rollout.trial_node.empty()) {
-        begin_spread(rollout);
-        return batch;
-    }
-    const auto* const broker = find_node(now.view, rollout.trial_node);
-    if (broker == nullptr || broker->state != node_state::kServing ||
-        std::ranges::count(batch.nodes, broker->name) == 0) {
-        give_up(operation, now.wall, kNodeFailed,
-                rollout.trial_node +
-                    " was to try the settings first, but is not serving; nothing was changed, so "
-                    "apply them again");
-        return std::nullopt;
-    }
-    // The plan's warning does not cover what has happened during a pause.
-    if (const auto may = may_stop(now.view, {&broker->name, 1}, {});
-        may.answer != Answer::yes &&
-        std::ranges::any_of(operation.nodes, [](const auto& node) { return node.tries > 0; })) {
-        give_up(operation, now.wall, kNodeFailed,
-                fmt::format("{} cannot be spared for another trial ({}); nothing was changed, so "
-                            "apply the settings again",
-                            broker->name, may.blockers.front().message));
-        return std::nullopt;
-    }
-    for (const auto& setting : rollout.tried) {
-        rollout.overrides.push_back({std::to_string(broker->id), setting.name});
-    }
-    return Batch{.nodes = {broker->name}, .why = batch.why + "; it tries them first"};
-}
 
 bool follow_new_settings(Operation& operation, const SettingsParts& parts, const Situation& now,
                          Step& step) {

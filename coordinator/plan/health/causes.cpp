@@ -19,17 +19,10 @@ namespace {
 using CauseIndex = std::optional<std::size_t>;
 
 // If a node has several of these findings, the earliest in this list is the cause.
-constexpr std::array<std::string_view, 11> kNodeFailures{"DISK_HUNG",
-                                                         "NODE_HELD",
-                                                         "NODE_NOT_READY",
-                                                         "NODE_SILENT",
-                                                         "BROKER_NOT_REGISTERED",
-                                                         "PLANNED_RESTART",
-                                                         "LOG_DIR_OFFLINE",
-                                                         "BROKER_SLOW",
-                                                         "REPLICATION_FAILED",
-                                                         "THREAD_DEAD",
-                                                         "LEADER_UNREACHABLE"};
+constexpr std::array<std::string_view, 12> kNodeFailures{
+    "DISK_HUNG",   "FENCED_BROKER_TAKES_WRITES", "NODE_HELD",       "NODE_NOT_READY",
+    "NODE_SILENT", "BROKER_NOT_REGISTERED",      "PLANNED_RESTART", "LOG_DIR_OFFLINE",
+    "BROKER_SLOW", "REPLICATION_FAILED",         "THREAD_DEAD",     "LEADER_UNREACHABLE"};
 // These explain missing replicas, but their broker still answers and votes.
 constexpr auto kPartialFailures = std::span(kNodeFailures).last<5>();
 // These explain why a broker does not answer its agent's probe.
@@ -101,7 +94,8 @@ class CauseFinder {
             }
         }
         if (code.ends_with("_NO_SPARE") || code.ends_with("_NO_MAJORITY") ||
-            code == "EVIDENCE_DISAGREES" || code == "DEAD_BROKER_REPLICAS") {
+            code == "EVIDENCE_DISAGREES" || code == "DEAD_BROKER_REPLICAS" ||
+            code == "CANARY_FAILING") {
             return of_all(finding.nodes);
         }
         if (code == "CONTROLLER_UNKNOWN" || code == "CONTROLLERS_SILENT" ||

@@ -9,7 +9,6 @@
 #include <span>
 #include <tuple>
 
-#include "common/agent_api/error_table.hpp"
 #include "common/agent_api/symptoms.hpp"
 #include "common/base/first_few.hpp"
 #include "common/base/plural.hpp"
@@ -29,8 +28,7 @@ constexpr std::string_view kDenied = "_AUTHORIZATION_FAILED";
 
 // The brokers count a transient error for Ballast's own requests and for followers too, so it must
 // be frequent as well.
-bool lasts(const ClientError& error, bool is_calm) {
-    const auto kind = agent_api::classify_error(error.request, error.error);
+bool lasts(const ClientError& error, ErrorClass kind, bool is_calm) {
     if (kind == ErrorClass::transient) {
         return is_calm && error.lasted >= 3min && error.quiet <= 30s &&
                error.streak_count >= error.lasted / 2s &&
@@ -118,7 +116,8 @@ void add_lasting_errors(const ClusterView& view, std::vector<Finding>& findings)
         for (const auto& error :
              clients == nullptr ? std::span<const ClientError>() : clients->errors) {
             const std::pair key(error.error, error.listener);
-            if (!error.is_detail() && lasts(error, is_calm) &&
+            if (!error.is_detail() && lasts(error, class_of(error, clients->errors), is_calm) &&
+
                 (lasting.contains(key) || lasting.size() < kMostClientFindings)) {
                 lasting[key].add(node, error, *clients);
             }
@@ -232,6 +231,18 @@ bool counts_error(const ClientError& detail, const ClientError& of_request) {
     return !error.ends_with(kDenied) && !error.starts_with("NOT_LEADER") &&
            !error.starts_with("UNKNOWN_TOPIC") && error != "RECORD_LIST_TOO_LARGE" &&
            error != "CORRUPT_MESSAGE" && error != "KAFKA_STORAGE_ERROR";
+}
+
+// Kafka also returns NOT_ENOUGH_REPLICAS while a transaction coordinator moves or loads, but then
+// counts no failed write for a topic (ReplicaManager.handleProduceAppend).
+ErrorClass class_of(const ClientError& error, std::span<const ClientError> all) {
+    const auto explains = [&](const ClientError& detail) {
+        return counts_error(detail, error) && detail.quiet <= error.quiet + 30s;
+    };
+    return error.error == "NOT_ENOUGH_REPLICAS" && error.request == "Produce" &&
+                   std::ranges::none_of(all, explains)
+               ? ErrorClass::transient
+               : agent_api::classify_error(error.request, error.error);
 }
 
 std::vector<Finding> find_client_errors(const ClusterView& view) {

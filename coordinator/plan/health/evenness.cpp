@@ -77,6 +77,9 @@ std::vector<Finding> find_unevenness(const ClusterView& view) {
     std::size_t all = 0;
     NamedPartitions together;
     for (std::size_t place = 0; place < table.partitions(); ++place) {
+        if (table.at(place).is_canary) {
+            continue;
+        }
         const auto replicas = table.replicas(place);
         std::array<std::uint16_t, kMaxReplicas> used{};
         std::size_t places = 0;

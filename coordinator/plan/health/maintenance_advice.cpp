@@ -63,7 +63,8 @@ std::optional<Stall> find_leaderless(const ClusterView& view, const NodeView& br
     const auto index = table.find_broker(broker.id);
     for (std::size_t place = 0; index && place < table.partitions(); ++place) {
         const auto partition = table.at(place);
-        if (partition.leader >= 0 || std::ranges::count(partition.replicas, *index) == 0) {
+        if (partition.leader >= 0 || partition.is_canary ||
+            std::ranges::count(partition.replicas, *index) == 0) {
             continue;
         }
         const NodeView* down = nullptr;

@@ -272,11 +272,23 @@ Finding finding_of_notice(const Notice& notice) {
     return finding;
 }
 
+std::string crash_before_start(const NodeView& node) {
+    const bool starts =
+        node.state == node_state::kStarting || node.state == node_state::kRecovering;
+    return starts && node.crashed ? fmt::format("; it exited unexpectedly at {} ({})",
+                                                to_rfc3339(*node.crashed), node.crash)
+                                  : "";
+}
+
 bool is_outdated_notice(const ClusterView& view, const Finding& finding) {
     const auto* const broker = finding.code == "DEAD_BROKER_REPLICAS" && !finding.nodes.empty()
                                    ? find_node(view, finding.nodes.front())
                                    : nullptr;
-    return broker != nullptr && is_registered(view.kafka, broker->id);
+    // Other findings describe a broker that runs or starts, and it needs no new host.
+    return broker != nullptr &&
+           (is_registered(view.kafka, broker->id) ||
+            !describe_fenced_leader(view, *broker).empty() ||
+            (is_fresh(view, broker->heard) && !crash_before_start(*broker).empty()));
 }
 
 std::vector<Finding> find_node_symptoms(const ClusterView& view) {
@@ -287,6 +299,7 @@ std::vector<Finding> find_node_symptoms(const ClusterView& view) {
             continue;
         }
         add_conditions(node, findings);
+        std::ranges::move(find_fenced_leader(view, node), std::back_inserter(findings));
         if (!node.symptoms) {
             continue;
         }

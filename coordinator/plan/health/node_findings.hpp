@@ -15,4 +15,7 @@ Finding finding_of_notice(const Notice& notice);
 // Whether it says that a broker is down which has returned since.
 bool is_outdated_notice(const ClusterView& view, const Finding& finding);
 
+// What to add to the description of a node that is starting because it has crashed.
+std::string crash_before_start(const NodeView& node);
+
 }  // namespace ballast::coordinator

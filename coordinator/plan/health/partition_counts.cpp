@@ -26,7 +26,9 @@ PartitionCounts count_partitions(const ClusterView& view) {
     const MinIsr min_isr(view.kafka);
     PartitionCounts counts;
     for (std::size_t place = 0; place < table.partitions(); ++place) {
-        count(troubles_of(table.at(place), min_isr, registered), counts);
+        if (const auto partition = table.at(place); !partition.is_canary) {
+            count(troubles_of(partition, min_isr, registered), counts);
+        }
     }
     return counts;
 }
@@ -38,6 +40,9 @@ std::vector<BrokerCounts> count_by_broker(const ClusterView& view) {
     std::vector<BrokerCounts> counts(table.brokers().size());
     for (std::size_t place = 0; place < table.partitions(); ++place) {
         const auto partition = table.at(place);
+        if (partition.is_canary) {
+            continue;
+        }
         const auto troubles = troubles_of(partition, min_isr, registered);
         for (const auto broker : partition.replicas) {
             count(troubles, counts[broker].replicas);

@@ -181,6 +181,37 @@ std::string describe_slowness(const ClusterView& view, const NodeView& node) {
         slowest_disk(node)->path, sync, syncs[syncs.size() / 2], request);
 }
 
+// The broker's own count is read every 5 s, so it must outlast that. One that waits for its disk
+// takes no writes.
+std::string describe_fenced_leader(const ClusterView& view, const NodeView& node) {
+    constexpr std::chrono::seconds kFencingShows{8};
+    if (node.leaders == 0 || !node.fenced_since || !has_fresh_metadata(view) ||
+        *view.kafka.taken - *node.fenced_since < kFencingShows || waits_for_disk(node) ||
+        node.state == node_state::kFrozen) {
+        return {};
+    }
+    return fmt::format("Kafka has fenced it, but it still takes writes as the leader of {}",
+                       counted(node.leaders, "partition"));
+}
+
+std::vector<Finding> find_fenced_leader(const ClusterView& view, const NodeView& node) {
+    const auto words = describe_fenced_leader(view, node);
+    if (words.empty()) {
+        return {};
+    }
+    return {{.code = kFencedLeader,
+             .severity = Severity::critical,
+             .message = fmt::format("{}: {}; records that it acknowledges with acks=0 or acks=1 "
+                                    "are lost when it returns",
+                                    node.name, words),
+             .next_step = fmt::format(
+                 "run `ballast node stop {0} --force-after 5s`, because it cannot shut down in "
+                 "order without {1}. Repair its connection there, and then run `ballast node start "
+                 "{0}`",
+                 node.name, has_controllers(view) ? "the controllers" : "ZooKeeper"),
+             .nodes = {node.name}}};
+}
+
 std::string obstacle_to_removal(const ClusterView& view, const NodeView& node) {
     for (const auto& other : view.nodes) {
         if (&other != &node && other.role == Role::kafka && has_sick_disk(other)) {

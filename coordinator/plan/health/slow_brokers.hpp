@@ -1,4 +1,5 @@
-// Finds the brokers whose disks hold up their clients, and says whether one can be stopped. Pure.
+// Finds the brokers that harm their clients by running on, and says whether one can be stopped.
+// Pure.
 #pragma once
 
 #include <optional>
@@ -12,11 +13,16 @@
 namespace ballast::coordinator {
 
 inline constexpr const char* kBrokerSlow = "BROKER_SLOW";
+inline constexpr const char* kFencedLeader = "FENCED_BROKER_TAKES_WRITES";
 
 // Describes a hung disk that holds up requests, or a disk and requests that are both far slower
 // than the other brokers'. It is empty for any other node, also if all brokers are slow together,
 // or if replication explains the load.
 std::string describe_slowness(const ClusterView& view, const NodeView& node);
+
+// Describes a broker that still acts as a leader although it is fenced. It is empty for any other.
+std::string describe_fenced_leader(const ClusterView& view, const NodeView& node);
+std::vector<Finding> find_fenced_leader(const ClusterView& view, const NodeView& node);
 
 // Why the cluster cannot do without this broker; it is empty if it can. It judges the other
 // replicas and voters as `may_stop` does, but the broker's own state is no obstacle.

@@ -7,6 +7,9 @@ namespace ballast::coordinator {
 Troubles troubles_of(const PartitionView& partition, const MinIsr& min_isr,
                      const BrokerSet& registered) {
     Troubles troubles;
+    if (partition.is_canary) {
+        return troubles;
+    }
     const auto set = [&](Trouble trouble, bool value = true) {
         troubles.set(static_cast<std::size_t>(trouble), value);
     };

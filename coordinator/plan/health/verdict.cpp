@@ -247,8 +247,8 @@ void add_node(const ClusterView& view, const NodeView& node, bool is_planned,
     if (!node.ready) {
         const bool held = node.state == node_state::kHeld;
         add(held ? "NODE_HELD" : "NODE_NOT_READY", Severity::warning, true,
-            fmt::format("{} is {}{}{}", node.name, node.state, node.reason.empty() ? "" : ": ",
-                        node.reason),
+            fmt::format("{} is {}{}{}{}", node.name, node.state, node.reason.empty() ? "" : ": ",
+                        node.reason, crash_before_start(node)),
             node.next_step.empty() ? fmt::format("ballast node show {}", node.name)
                                    : node.next_step);
     }

@@ -21,9 +21,7 @@ namespace {
 
 // The agents give the canary a replica on up to three brokers, so it may have more than remain. A
 // scale-in then deletes it, and they create it again.
-bool is_canary_partition(const std::string& name) {
-    return name.substr(0, name.rfind('-')) == kafka::kCanaryTopic;
-}
+using kafka::is_canary_partition;
 
 Blocker blocker(const char* code, std::string message, std::string node = {}) {
     return {.code = code, .message = std::move(message), .node = std::move(node)};

@@ -24,8 +24,8 @@ bool has_replicas(const PartitionTable& table, const std::string& broker) {
     }
     const auto place = static_cast<std::size_t>(id - ids.begin());
     for (std::size_t i = 0; i < table.partitions(); ++i) {
-        const auto& replicas = table.at(i).replicas;
-        if (std::ranges::find(replicas, place) != replicas.end()) {
+        const auto partition = table.at(i);
+        if (!partition.is_canary && std::ranges::count(partition.replicas, place) > 0) {
             return true;
         }
     }

@@ -125,6 +125,9 @@ std::vector<Blocker> remote_index_blockers(const ClusterView& view, const NodeVi
 
 std::string_view harm_to(const PartitionView& partition, const MinIsr& min_isr,
                          const BrokerSet& stopped, const BrokerSet& alive, int spare) {
+    if (partition.is_canary) {
+        return {};
+    }
     ReplicaSet lost = 0;
     for (std::size_t i = 0; i < partition.replicas.size(); ++i) {
         lost |= stopped[partition.replicas[i]] ? ReplicaSet{1} << i : 0;

@@ -59,7 +59,7 @@ std::vector<Blocker> partitions_that_wait(const ClusterView& view, const Ensembl
     for (std::size_t place = 0; place < table.partitions(); ++place) {
         const auto partition = table.at(place);
         const auto waits = waits_for_a_replica(partition, min_isr.most(partition), alive);
-        if (waits.value_or(true)) {
+        if (waits.value_or(true) && !partition.is_canary) {
             (waits ? waiting : unknown).add(table.name(place));
         }
     }

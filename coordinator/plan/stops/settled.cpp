@@ -25,15 +25,29 @@ bool takes_writes(const PartitionView& partition, std::optional<int> min_isr) {
     return in_sync == std::ssize(partition.replicas) || (min_isr && in_sync >= *min_isr);
 }
 
+// A canary whose own partition lacks replicas says nothing about other clients.
+bool is_canary_blocked(const KafkaView& kafka, std::int32_t broker) {
+    const auto& table = kafka.partitions;
+    const auto* const topic = table.canary();
+    for (std::size_t i = 0; topic != nullptr && i < topic->count; ++i) {
+        const auto partition = table.at(topic->first + i);
+        if (!partition.replicas.empty() && table.brokers()[partition.replicas.front()] == broker) {
+            return partition.leader < 0 || !takes_writes(partition, topic->min_isr.value_or(1));
+        }
+    }
+    return false;
+}
+
 }  // namespace
 
-NamedPartitions catching_up(const PartitionTable& table, std::int32_t broker) {
+NamedPartitions catching_up(const PartitionTable& table, std::int32_t broker, bool with_canary) {
     NamedPartitions found;
     const auto index = table.find_broker(broker);
     for (std::size_t place = 0; index && place < table.partitions(); ++place) {
         const auto partition = table.at(place);
         const auto bit = bit_of(partition, *index);
-        if ((bit & ~(partition.isr | partition.adding | partition.removing)) != 0) {
+        if ((bit & ~(partition.isr | partition.adding | partition.removing)) != 0 &&
+            (!partition.is_canary || with_canary)) {
             found.add(table.name(place));
         }
     }
@@ -72,7 +86,8 @@ const NodeView* find_longest_wait(const ClusterView& view) {
     const NodeView* found = nullptr;
     for (const auto& node : view.nodes) {
         if (is_fresh(view, node.heard) && node.clients_wait &&
-            (found == nullptr || *node.clients_wait > *found->clients_wait)) {
+            (found == nullptr || *node.clients_wait > *found->clients_wait) &&
+            !is_canary_blocked(view.kafka, node.id)) {
             found = &node;
         }
     }

@@ -14,7 +14,8 @@ namespace ballast::coordinator {
 
 // Partitions in which this broker is out of sync. Replicas that a reassignment adds or removes do
 // not count: they catch up, or go, for reasons of their own.
-NamedPartitions catching_up(const PartitionTable& table, std::int32_t broker);
+NamedPartitions catching_up(const PartitionTable& table, std::int32_t broker,
+                            bool with_canary = false);
 
 // Places of partitions that this broker should lead, could lead, and does not. One that had too few
 // in-sync replicas by its own min.insync.replicas is better led by another broker.

@@ -56,7 +56,7 @@ NamedPartitions partitions_lost_with(const ClusterView& view,
     for (std::size_t place = 0; place < table.partitions(); ++place) {
         const auto replicas = table.replicas(place);
         const auto lost = std::ranges::count_if(replicas, [&](auto one) { return is_lost[one]; });
-        if (lost < 2) {
+        if (lost < 2 || table.at(place).is_canary) {
             continue;
         }
         const auto size = std::ssize(replicas);

@@ -96,7 +96,9 @@ Result<ActionReport> remove_nodes(const ActionContext& context, const Operation&
     }));
     if (has_stranded_canary(context)) {  // The remaining agents create the topic again.
         const auto removed = TopicClient(broker_agents(context.cluster), {}).remove_canary();
-        if (!removed && removed.error().kind != ErrorKind::not_found) {
+        // Kafka refuses it for good with delete.topic.enable=false, and the topic harms nobody.
+        if (!removed && removed.error().kind != ErrorKind::not_found &&
+            removed.error().kind != ErrorKind::refused) {
             return std::unexpected(removed.error());
         }
     }

@@ -169,7 +169,8 @@ net::awaitable<std::vector<std::string>> find_clients_of_listeners(
         }
         for (const auto& client : *clients) {
             if (const auto listener = to_lower(client.listener);
-                client.software != "unknown" && std::ranges::count(listeners, listener) > 0) {
+                client.software != "unknown" && client.software != "ballast" &&
+                std::ranges::count(listeners, listener) > 0) {
                 libraries[listener].insert(client.software + " " + client.version);
             }
         }

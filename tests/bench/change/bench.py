@@ -29,7 +29,8 @@ def main():
     parser.add_argument("--rate", type=int, default=80, help="records a second")
     parser.add_argument("--kafka", default="3.9.2", help="4.4.0: without ZooKeeper")
     options = parser.parse_args()
-    variants = {"by hand": itertools.repeat(BY_HAND), "restart": applied("queued.max.requests", (600, 700)),
+    variants = {"by hand": itertools.repeat(BY_HAND), "roll": itertools.repeat([["roll", "--wait"]]),
+                "restart": applied("queued.max.requests", (600, 700)),
                 "dynamic": applied("num.io.threads", (9, 10))}
     runs = {name: [] for name in variants}
     cluster = Cluster(DOCUMENT.format(options.kafka), PARTITIONS, options.kafka)
@@ -56,6 +57,8 @@ def finish(runs):
                for key in ("failed", "lost", "duplicated"))
     values = {"restart_stall_ratio": stall["restart"] / stall["by hand"],
               "dynamic_stall_ratio": stall["dynamic"] / stall["by hand"], "hurt": hurt}
+    seconds = {name: row["median"] for name, row in shown["whole change"].items()}
+    values |= {"judging_seconds": seconds["restart"] - seconds["roll"], "dynamic_seconds": seconds["dynamic"]}
     goals = json.loads((pathlib.Path(__file__).parent / "goals.json").read_text())
     report.write("change", shown | {"runs": runs}, goals, values, report.judge(goals, values))
 

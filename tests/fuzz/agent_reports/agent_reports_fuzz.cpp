@@ -6,6 +6,7 @@
 #include <cstdlib>
 #include <string_view>
 
+#include "common/agent_api/canary_probe.hpp"
 #include "common/agent_api/node_report.hpp"
 #include "common/agent_api/quorum_recovery.hpp"
 #include "common/base/json.hpp"
@@ -35,5 +36,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
             std::abort();
         }
     }
+    (void)read_probe_request(json);
+    (void)read_canary_probe(json);
     return 0;
 }

@@ -5,10 +5,13 @@
 #include <cstdlib>
 #include <string_view>
 
+#include "agent/canary/client_ports.hpp"
 #include "agent/logs/log_parser.hpp"
 #include "agent/symptoms/client_history.hpp"
 #include "agent/symptoms/connections.hpp"
+#include "agent/symptoms/early_expiry.hpp"
 #include "agent/symptoms/log_digest.hpp"
+#include "agent/symptoms/remote_storage.hpp"
 #include "common/base/properties.hpp"
 #include "common/base/utf8.hpp"
 
@@ -18,15 +21,21 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     LogParser parser("stdout");
     LogDigest digest;
     ClientHistory clients;
+    EarlyExpiry expiry;
+    RemoteStorageHistory remote;
     ballast::SteadyTime now{};
     for (const auto& entries : {parser.feed(text, {}), parser.finish({})}) {
         for (const auto& entry : entries) {
             digest.add(entry, now += std::chrono::seconds{10});
             clients.add_log_message(entry.message, now);
+            clients.add_warning(entry.message, entry.stack);
+            expiry.add_log_message(entry.message, now);
+            remote.add_log_message(entry.message, now);
         }
     }
     std::vector<ballast::agent_api::Symptom> found;
     digest.append_symptoms(found, {"kafka-0"}, now);
+    expiry.append_symptoms(found, now);
     for (const auto& symptom : found) {
         if (symptom.reason.size() > 8192 || !ballast::is_valid_utf8(symptom.reason)) {
             std::abort();
@@ -39,6 +48,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         std::abort();
     }
     (void)ballast::agent_api::client_of_bean(text);
+    (void)find_client_ports(ballast::parse_properties(text));
     const auto limits = read_connection_limits(ballast::parse_properties(text));
     ConnectionCounts counts;
     count_connections(text, limits, counts);

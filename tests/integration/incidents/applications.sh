@@ -42,6 +42,24 @@ start_applications() {
     ballast topic alter events --partitions 24 --dry-run
 }
 
+# A job that ends during the change, and a writer to one partition that keeps being redeployed.
+come_and_go() {
+  timeout 12 bash -c "$(declare -f keep_writing); bootstrap=$bootstrap; keep_writing jobs 50000" &
+  keep_writing deployed 50000 -p 0 &
+  keep_writing deployed 50000 -p 1 &
+  while :; do
+    timeout 15 bash -c "$(declare -f keep_writing); bootstrap=$bootstrap; keep_writing deployed 50000 -p 2" || true
+    sleep 15 # The pause of the application is what is tested.
+  done &
+}
+
+harmless_changes() {
+  new_topic jobs --partitions 3 && new_topic deployed --partitions 3 && come_and_go
+  check "the other applications write" says . kcat -b "$bootstrap" -C -t deployed -p 2 -c 1 -e -q -f '%o'
+  check "a harmless dynamic change passes" ballast apply --set kafka.config.message.max.bytes=2000000 --wait
+  check "so does one with restarts" ballast apply --set kafka.config.queued.max.requests=600 --wait --timeout 10m
+}
+
 calm_operations() {
   local watch
   watch_warnings >"$work/findings" &
@@ -109,6 +127,18 @@ throttled_client() {
   kill "$client"
 }
 
+# The filter is like a wrong MTU on the way to the clients' port.
+large_packets_lost() {
+  local address
+  address=$(address_of kafka-1)
+  nft -f - <<<"table inet cut { chain in { type filter hook input priority 0
+    ip daddr ${address%:*} tcp dport ${address#*:} meta length > 1400 drop; }; }"
+  check "health names the broker and its network" names CANARY_FAILING 'warning kafka-1: .*network loses packets'
+  show_health
+  nft delete table inet cut
+  check "the finding ends with the fault" ends CANARY_FAILING
+}
+
 blocked_controllers() {
   nft -f - <<<"table inet cut { chain out { type filter hook output priority 0; tcp sport 9088 drop; }; }"
   check "health says that the voters cannot reach each other" names VOTERS_DISCONNECTED 'critical .*3 of 3 voters are running'
@@ -126,5 +156,5 @@ applications() {
   check "three combined nodes start with Kafka 3.9" ballast up --file "$work/cluster.yaml"
   bootstrap=$(ballast status -o json | jq -r .bootstrap)
   new_topic events --partitions 12
-  steps=(start_applications calm_operations harmful_changes protective_change)
+  steps=(start_applications harmless_changes calm_operations harmful_changes protective_change)
 }

@@ -148,7 +148,7 @@ class Api {
             },
         .probes = [this] { return probes(); },
         .upgrade_agent = [this](const agent::Command& command) { upgrades.push_back(command); },
-        .run_canary = [this](std::chrono::seconds time) { canary_time = time; }};
+        .run_canary = [this](std::chrono::seconds time, bool) { canary_time = time; }};
 };
 
 }  // namespace ballast::test

@@ -29,6 +29,7 @@ class ClientsOfAChange : public Roll {
     // What a broker answers, given whether it has the change.
     std::function<Rises(const std::string& broker, bool is_changed)> traffic =
         [](const std::string&, bool is_changed) { return is_changed ? kRejected : Rises(); };
+    std::vector<agent_api::Symptom> symptoms_of_changed;
     bool is_readable = true;
     int seconds = 0;
 
@@ -75,8 +76,9 @@ class ClientsOfAChange : public Roll {
                 clients.errors.push_back(error);
             }
             if (own.reading > 0 && (is_readable || own.life == 1)) {
-                seen.symptoms = std::make_shared<const agent_api::Symptoms>(
-                    agent_api::Symptoms{.clients = clients});
+                seen.symptoms = std::make_shared<const agent_api::Symptoms>(agent_api::Symptoms{
+                    .found = own.life > 1 ? symptoms_of_changed : std::vector<agent_api::Symptom>(),
+                    .clients = clients});
             }
         }
         return view;
@@ -271,6 +273,15 @@ TEST_F(ClientsOfAChange, StopNothingForErrorsThatItHasNotCaused) {
             EXPECT_EQ(last().state, OperationState::done) << name << ": " << last().message;
         }
     }
+}
+
+TEST_F(ClientsOfAChange, CountIfTheyCannotConnect) {
+    traffic = [](const std::string&, bool) { return Rises(); };
+    symptoms_of_changed = {{agent_api::kConnectionLimitReached, agent_api::kCritical}};
+    start(OperationKind::apply);
+    pass(120);
+    EXPECT_THAT(last().message, HasSubstr("has reached a connection limit"));
+    EXPECT_THAT(cluster.restarted, SizeIs(1));
 }
 
 TEST_F(ClientsOfAChange, HoldItOnlyBrieflyIfTheyCannotBeRead) {

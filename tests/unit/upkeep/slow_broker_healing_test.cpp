@@ -5,6 +5,7 @@
 
 #include "coordinator/model/catch_up.hpp"
 #include "coordinator/plan/health/slow_brokers.hpp"
+#include "coordinator/plan/health/verdict.hpp"
 #include "tests/unit/plan/sick_nodes.hpp"
 
 namespace ballast::coordinator::test {
@@ -39,6 +40,7 @@ struct SlowCluster {
                 one.heard = view.now;
             }
             note_catch_up(view.nodes, view.kafka.partitions, view.now);
+            note_fencing(view.nodes, view.kafka);
             step = decide_slow_brokers(watch, view, book, times);
         }
         return step;
@@ -49,6 +51,21 @@ struct SlowCluster {
         sick().state = "DRAINING";
     }
 };
+
+TEST(SlowBrokerHealing, StopsAFencedBrokerOnlyWhileItStillLeads) {
+    for (const auto& [leaders, has_controller] : {std::pair(3, true), {0, true}, {3, false}}) {
+        SlowCluster cluster;
+        cluster.sick().symptoms.reset();
+        cluster.sick().leaders = leaders;
+        cluster.set_isr({0, 1});
+        cluster.view.kafka.brokers.pop_back();
+        cluster.view.kafka.controller = has_controller ? std::optional(0) : std::nullopt;
+        EXPECT_FALSE(cluster.run(15).order);
+        const auto order = cluster.run(15).order;
+        ASSERT_EQ(order && order->is_fenced, leaders > 0 && has_controller);
+        EXPECT_EQ(judge(cluster.view).findings.front().code == kFencedLeader, order.has_value());
+    }
+}
 
 TEST(SlowBrokerHealing, IsOffByDefault) {
     SlowCluster cluster;

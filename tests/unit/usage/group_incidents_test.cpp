@@ -56,7 +56,8 @@ TEST_F(GroupIncidents, ACrashLoopIsAStallAlthoughNoMemberIsEverSeen) {
         const auto notice = stalled_group_notices(lags).at(0);
         EXPECT_THAT(notice.message,
                     AllOf(HasSubstr("offset 10 in mail-0"), HasSubstr("(it left)")));
-        EXPECT_THAT(notice.next_step, HasSubstr("reset mailer --topic mail:0 --shift-by 1"));
+        EXPECT_THAT(notice.next_step, HasSubstr("group describe mailer"));
+        EXPECT_THAT(notice.next_step, ::testing::Not(HasSubstr("reset")));
         EXPECT_EQ(read({group_at(0, 11, 511, "")}).at(0).stalled, 0s);
     }
 }

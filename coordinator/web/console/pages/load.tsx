@@ -23,9 +23,9 @@ export function LoadCharts(): VNode {
               <Chart
                 title="Canary latency in ms"
                 times={times}
-                series={{ p99: of("canary_ms") }}
+                series={{ slowest: of("canary_ms") }}
                 format={count}
-                empty="The canary runs only during operations and while you run `ballast canary`."
+                empty="The canary has not probed a broker yet, or `canary.enabled` is false."
               />
               <Chart
                 title="Under-replicated partitions"
