@@ -251,9 +251,14 @@ bool awaits_usual_traffic(const Operation& operation, const ClientWatch& watch,
     return true;
 }
 
-void note_errors_so_far(Operation& operation, const ClientWatch& watch, const ClusterView& view) {
+void note_errors_so_far(Operation& operation, ClientWatch& watch, const ClusterView& view) {
     if (is_judged(operation, view)) {
         note_earlier_errors(operation.clients.earlier, watch, view);
+    }
+    for (auto& [name, broker] : watch.brokers) {
+        if (!broker.changed) {
+            broker.rises.clear();
+        }
     }
 }
 
@@ -313,7 +318,10 @@ Outcome judge_take_back(Operation& operation, ClientWatch& watch, const Situatio
     }
     const bool is_over = passed >= kExperiment;
     if (!std::ranges::all_of(check.blamed, [&](const std::string& key) {
-            return goes_on(watch, key) || (is_over && is_still_silent(watch, key));
+            // Writes may also come back because a redeployment has ended, so only a second trial
+            // tells.
+            return key.starts_with(silence_key("")) ? is_over || !is_still_silent(watch, key)
+                                                    : goes_on(watch, key);
         })) {
         return is_over ? Outcome::failed : Outcome::watching;
     }
@@ -325,7 +333,11 @@ Outcome judge_take_back(Operation& operation, ClientWatch& watch, const Situatio
         }
     }
     check.is_repeated = true;
-    watch = {.operation = operation.id};
+    watch = watch.rested();
+    for (auto& [name, broker] : watch.brokers) {
+        broker.changed.reset();
+        broker.awaited.clear();
+    }
     return Outcome::passed;
 }
 

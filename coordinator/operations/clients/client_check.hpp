@@ -22,7 +22,7 @@ bool awaits_usual_traffic(const Operation& operation, const ClientWatch& watch,
                           const Situation& now, Step& step);
 
 // Call this just before more brokers get a change, so that their errors until then are no news.
-void note_errors_so_far(Operation& operation, const ClientWatch& watch, const ClusterView& view);
+void note_errors_so_far(Operation& operation, ClientWatch& watch, const ClusterView& view);
 
 // The brokers that were changed last have yet to be watched.
 void begin_client_watch(Operation& operation, ClientWatch& watch);
@@ -39,8 +39,8 @@ struct ClientVerdict {
 ClientVerdict judge_trial(Operation& operation, ClientWatch& watch, const Situation& now,
                           std::span<const std::string> changed);
 
-// Call this once the settings are gone again. They have passed if all that was held against them
-// goes on without them. The trial is then repeated, but only once.
+// Call this once the settings are gone again. They have passed if all errors that were held against
+// them go on without them. The trial is then repeated, but only once.
 ClientVerdict::Outcome judge_take_back(Operation& operation, ClientWatch& watch,
                                        const Situation& now);
 

@@ -40,7 +40,7 @@ constexpr const char* kTooManyDetails = "*";
 // once.
 constexpr double kLeastMissedRequests = 15;
 constexpr double kLeastMissedBytes = 128 * 1024;
-constexpr double kLeastWritesTogether = 4;
+constexpr double kLeastWritesTogether = 15;
 constexpr double kLeastMissedAlone = 8 * 1024 * 1024;
 constexpr std::chrono::duration<double> kSilenceShowsWithin{20};
 

@@ -143,7 +143,6 @@ void note_changed(ClientWatch::Broker& broker, SteadyTime now) {
         return;
     }
     broker.changed = now;
-    broker.rises.clear();
     broker.awaited.clear();
     if (broker.usual) {
         for (const auto& [topic, usual] : *broker.usual) {
@@ -165,6 +164,7 @@ void take_client_readings(ClientWatch& watch, const ClusterView& view, SteadyTim
         auto& broker = watch.brokers[node.name];
         if (std::exchange(broker.incarnation, node.incarnation) != node.incarnation) {
             broker.last.reset();
+            broker.rises.clear();
             broker.changed = is_restarted ? std::nullopt : broker.changed;
         }
         if (is_restarted) {

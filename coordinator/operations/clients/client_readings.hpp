@@ -16,7 +16,7 @@ std::span<const agent_api::ClientError> errors_of(const ClusterView& view, const
 void take_client_readings(ClientWatch& watch, const ClusterView& view, SteadyTime now,
                           std::span<const std::string> restarted);
 
-// From now on, that broker's errors count against the change, and its usual writes are awaited.
+// That broker's new errors count against the change, and its usual writes are awaited.
 void note_changed(ClientWatch::Broker& broker, SteadyTime now);
 
 }  // namespace ballast::coordinator

@@ -382,7 +382,7 @@ class Rollout {
                             .message = "checking whether clients fail without the settings too"}};
         } else if (outcome == Outcome::passed) {
             operation_.tell(now_.wall,
-                            "that goes on without the settings, so they are tried again");
+                            "the settings may not be the cause, so they are tried again");
             rollout_.failure = rollout_.failure_code = "";
             rollout_.has_spread = false;
         }

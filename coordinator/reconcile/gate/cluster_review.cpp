@@ -66,6 +66,7 @@ std::optional<Blocker> message_limit_blocker(const std::vector<kafka::DynamicCon
     for (const auto& config : configs) {
         const auto bytes = parse_integer(trim(config.value)).value_or(0);
         if (config.name == "max.message.bytes" && bytes > most &&
+            config.resource.name != kafka::kCanaryTopic &&
             document::exceeds_request_limit(bytes, limit)) {
             largest = &config;
             most = bytes;

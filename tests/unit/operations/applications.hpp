@@ -159,6 +159,9 @@ class Applications : public Stepped {
                                        return one.harm && one.harm->request == "OffsetCommit";
                                    });
             agent.commits += is_broken ? 0 : 1;
+            if (is_broken && !failure) {
+                count(agent, {"OffsetCommit", "COORDINATOR_NOT_AVAILABLE"});
+            }
         }
     }
 

@@ -277,7 +277,8 @@ TEST_F(ClientsOfAChange, StopNothingForErrorsThatItHasNotCaused) {
 
 TEST_F(ClientsOfAChange, CountIfTheyCannotConnect) {
     traffic = [](const std::string&, bool) { return Rises(); };
-    symptoms_of_changed = {{agent_api::kConnectionLimitReached, agent_api::kCritical}};
+    symptoms_of_changed = {
+        {.code = agent_api::kConnectionLimitReached, .severity = agent_api::kCritical}};
     start(OperationKind::apply);
     pass(120);
     EXPECT_THAT(last().message, HasSubstr("has reached a connection limit"));
