@@ -45,7 +45,6 @@ TEST(JudgedChange, FailsIfWritesStopWithoutAnError) {
         EXPECT_THAT(operation.message, HasSubstr("no longer gets writes to t0"));
     }
 }
-}
 
 TEST(JudgedChange, FailsIfCommitsStopSucceeding) {
     Applications world({{.harm = Failure{"OffsetCommit", "COORDINATOR_NOT_AVAILABLE"}}}, 1);
