@@ -202,9 +202,12 @@ bool is_still_silent(const ClientWatch& watch, const std::string& key) {
 
 bool is_judged(const Operation& operation, const ClusterView& view) {
     const auto& work = operation.work;
+    const auto& rollout = work.document.rollout;
+    const bool changes_settings =
+        !work.document.settings.empty() || !rollout.replaced.empty() || !rollout.overrides.empty();
     return (work.kind == OperationKind::apply ||
-            row_of(work.kind).turns.procedure == Procedure::settings) &&
-           !work.options.allow_client_errors && !work.document.rollout.is_repair &&
+            (row_of(work.kind).turns.procedure == Procedure::settings && changes_settings)) &&
+           !work.options.allow_client_errors && !rollout.is_repair &&
            std::ranges::any_of(view.nodes, [](const NodeView& node) {
                return node.role == Role::kafka && node.symptoms;
            });

@@ -7,6 +7,7 @@
 
 #include "common/document/secrets.hpp"
 #include "coordinator/operations/clients/client_check.hpp"
+#include "coordinator/operations/kinds.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/stops/may_stop.hpp"
 

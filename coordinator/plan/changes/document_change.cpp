@@ -49,6 +49,7 @@ constexpr auto kRules = std::to_array<Rule>({
      "run `ballast scale controllers N`, which adds or removes voters one at a time"},
     {"controllers.", "controller", ""},
     {"healing.", "none", ""},
+    {"canary.", "none", ""},
     {"security", "none", ""},
     {"metrics.rules.kafka", "kafka", ""},
     {"metrics.rules.zookeeper", "zookeeper", ""},

@@ -7,6 +7,7 @@
 #include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/model/node_symptoms.hpp"
+#include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/health/trouble.hpp"
 #include "coordinator/plan/stops/may_stop.hpp"

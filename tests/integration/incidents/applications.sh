@@ -45,12 +45,15 @@ start_applications() {
 # A job that ends during the change, and a writer to one partition that keeps being redeployed.
 come_and_go() {
   timeout 12 bash -c "$(declare -f keep_writing); bootstrap=$bootstrap; keep_writing jobs 50000" &
-  keep_writing deployed 50000 -p 0 &
-  keep_writing deployed 50000 -p 1 &
+  keep_writing deployed 30000 -p 0 &
+  deployed=("$!")
+  keep_writing deployed 30000 -p 1 &
+  deployed+=("$!")
   while :; do
-    timeout 15 bash -c "$(declare -f keep_writing); bootstrap=$bootstrap; keep_writing deployed 50000 -p 2" || true
+    timeout 15 bash -c "$(declare -f keep_writing); bootstrap=$bootstrap; keep_writing deployed 30000 -p 2" || true
     sleep 15 # The pause of the application is what is tested.
   done &
+  deployed+=("$!")
 }
 
 harmless_changes() {
@@ -70,7 +73,7 @@ calm_operations() {
   check "its clients were checked" fails eval "ballast events --since 1h | grep 'not checked'"
   check "and its finalization" ballast upgrade finalize --yes --wait
   check "the applications still work" java_clients_work
-  kill "$watch"
+  kill "$watch" "${deployed[@]}"
   check "the readings leave no warning in the broker's log" fails eval \
     "ballast logs kafka-0 --since 1h --level WARN | grep 'Error getting JMX attribute'"
   cut -d' ' -f1,2 "$work/findings" | sort | uniq -c

@@ -24,16 +24,18 @@ jmx::Value number(std::int64_t value) {
 
 TEST(BrokerFigures, AreReadInTheOrderOfTheirRequests) {
     const auto requests = broker_requests();
-    ASSERT_EQ(requests.size(), 7U);
+    ASSERT_EQ(requests.size(), 8U);
     const auto figures = broker_figures(answers(
-        requests, {number(2), number(1), number(3), number(4), number(0), {0.875}, number(5)}));
+        requests,
+        {number(2), number(1), number(3), number(4), number(0), {0.875}, number(5), number(9)}));
     EXPECT_EQ(figures, (BrokerFigures{.state = "RECOVERY",
                                       .controller = true,
                                       .under_replicated = 3,
                                       .under_min_isr = 4,
                                       .at_min_isr = 5,
                                       .offline_log_dirs = 0,
-                                      .request_handler_idle = 0.875}));
+                                      .request_handler_idle = 0.875,
+                                      .leaders = 9}));
 }
 
 TEST(BrokerFigures, ThatTheBrokerDoesNotHaveYetAreNotKnown) {

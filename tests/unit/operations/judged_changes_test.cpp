@@ -145,18 +145,21 @@ TEST(JudgedChange, RarelyHaltsForNothingAndRarelyMissesHarm) {
         const auto victim = random() % 6;
         apps[victim].harm = harm;
         Applications world(apps, seed);
-        const bool has_passed = world.change(cause, restarts).state == OperationState::done;
+        const auto& operation = world.change(cause, restarts);
+        const bool has_passed = operation.state == OperationState::done;
         // Nothing can notice a victim that sends no request during the operation.
         if (world.apps[victim].harmed > 0) {
             const std::string kind = harm.error.empty() ? " without an error" : " with an error";
             ++counts["harmed" + kind];
             counts["missed" + kind] += has_passed ? 1 : 0;
-            counts[std::string("missed for ") + cause] += has_passed ? 1 : 0;
+            counts["missed without a warning"] +=
+                has_passed && !::testing::Value(operation.history, tells("not tested")) ? 1 : 0;
         }
     }
     fmt::print("{} seeds: {}\n", seeds, counts);
-    EXPECT_LE(counts["false halts"], seeds / 100);
-    EXPECT_LE(counts["missed with an error"], counts["harmed with an error"] / 20);
+    // The goals are 1% and 5%, rounded up for a small sample.
+    EXPECT_LE(counts["false halts"], (seeds + 99) / 100);
+    EXPECT_LE(counts["missed with an error"], (counts["harmed with an error"] + 19) / 20);
 }
 
 }  // namespace

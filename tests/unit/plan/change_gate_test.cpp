@@ -22,6 +22,12 @@ TEST(ChangeGate, PassesAHarmlessChangeWithoutConfirmation) {
     EXPECT_TRUE(check_confirmed({}, {}));
 }
 
+TEST(ChangeGate, TurnsTheCanaryOffWithoutARestart) {
+    const auto change = compare_documents({}, {.has_canary = false}, {});
+    ASSERT_EQ(change.differences.size(), 1);
+    EXPECT_EQ(change.differences[0].restarts, "none");
+}
+
 TEST(ChangeGate, NeedsAConfirmationForEachRiskAndNamesItsKeys) {
     using ::testing::HasSubstr;
     using ::testing::Not;
