@@ -179,6 +179,17 @@ void halt_for_clients(Operation& operation, const ClientWatch& watch, WallTime a
                       watch.failure, operation.id, way_back));
     operation.code = kClientErrors;
     operation.clients.blamed = watch.blamed;
+    // Whoever accepts the errors also accepts that these writes are missing.
+    for (const auto& [topic, writes] : watch.written) {
+        const auto is_awaited = [&](const auto& broker) {
+            return broker.second.awaited.contains(topic);
+        };
+        const auto is_named = [&](const std::string& key) { return key.ends_with(" " + topic); };
+        if (std::ranges::any_of(watch.brokers, is_awaited) ||
+            std::ranges::any_of(watch.blamed, is_named)) {
+            operation.clients.blamed.insert(silence_key(topic));
+        }
+    }
 }
 
 // Whether what that key names has gone on in two readings since the settings were taken back.

@@ -231,6 +231,11 @@ class Rollout {
             }
         }
         const auto [outcome, failure] = judge_trial(operation_, parts_.clients, now_, changed);
+        for (const auto& member : members) {
+            if (outcome == Outcome::suspected && member.broker->has_settings) {
+                member.watch->moved = now_.now;  // The watch has a limit of its own.
+            }
+        }
         if (outcome == Outcome::failed && acts(operation_.state)) {
             begin_undo(kClientErrors, failure + " (--allow-client-errors accepts that)");
         }

@@ -1,6 +1,8 @@
 // Applications on a small cluster, and what its agents report about them, second by second.
 #pragma once
 
+#include <gtest/gtest.h>
+
 #include <random>
 
 #include "common/document/document.hpp"
@@ -45,6 +47,7 @@ class Applications : public Stepped {
     std::vector<App> apps;
     SmallCluster cluster;
     int second = 0;
+    bool is_protective = false;
 
     // An empty key stands for an upgrade.
     const Operation& change(const std::string& key, bool restarts) {
@@ -54,8 +57,10 @@ class Applications : public Stepped {
         (key.empty() ? next.logging.level : next.kafka.config[key]) = key.empty() ? "WARN" : "1000";
         text_ = to_yaml(next);
         settings_ = restarts ? BrokerSettings() : BrokerSettings{{key, "1000"}};
-        const SettingsRollout trial{
-            .trial_node = "kafka-1", .tried = settings_, .previous = {{key, std::nullopt}}};
+        const SettingsRollout trial{.trial_node = "kafka-1",
+                                    .tried = settings_,
+                                    .previous = {{key, std::nullopt}},
+                                    .is_protective = is_protective};
         const auto begun =
             book.begin({.work = {.kind = restarts ? OperationKind::apply : OperationKind::settings,
                                  .options = {.nodes = {"kafka-0", "kafka-1", "kafka-2", "kafka-3"}},
@@ -63,12 +68,17 @@ class Applications : public Stepped {
                                               .text = text_,
                                               .before = before,
                                               .settings = settings_,
-                                              .rollout = restarts ? SettingsRollout() : trial}}},
+                                              .rollout = restarts ? SettingsRollout() : trial}},
+                        .progress_deadline = seconds{30}},
                        observe(), {});
-        while (begun && second < 1000 && acts(book.all().back().state)) {
-            pass(1);
-        }
-        return book.all().back();
+        EXPECT_TRUE(begun);
+        return finish();
+    }
+
+    const Operation& resume() {
+        EXPECT_TRUE(book.steer(book.all().back().id, OperationEvent::resume, "test", {}));
+        runtime.rest();
+        return finish();
     }
 
   private:
@@ -86,6 +96,13 @@ class Applications : public Stepped {
     std::string text_;
     BrokerSettings settings_;
     bool is_judging_ = false;
+
+    const Operation& finish() {
+        while (second < 1000 && acts(book.all().back().state)) {
+            pass(1);
+        }
+        return book.all().back();
+    }
 
     static std::vector<TopicOf> topics_of(const std::vector<App>& all) {
         std::vector<TopicOf> topics;

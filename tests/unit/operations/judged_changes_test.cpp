@@ -46,6 +46,19 @@ TEST(JudgedChange, FailsIfWritesStopWithoutAnError) {
     }
 }
 
+TEST(JudgedChange, FinishesAfterOneResumeOfWhatItHaltedFor) {
+    for (const auto& harm : {kTooLarge, Failure{"Connection", "REQUEST_TOO_LARGE"}, Failure{}}) {
+        for (const bool restarts : {false, true}) {
+            Applications world({{.rate = 100, .harm = harm}}, 1);
+            world.is_protective = true;
+            ASSERT_EQ(world.change("message.max.bytes", restarts).state, OperationState::halted)
+                << harm.error << restarts;
+            const auto& operation = world.resume();
+            EXPECT_EQ(operation.state, OperationState::done) << operation.message;
+        }
+    }
+}
+
 TEST(JudgedChange, FailsIfCommitsStopSucceeding) {
     Applications world({{.harm = Failure{"OffsetCommit", "COORDINATOR_NOT_AVAILABLE"}}}, 1);
     EXPECT_THAT(world.change("offsets.commit.timeout.ms", true).message,
