@@ -105,7 +105,6 @@ BOTH_LOG_IN = {
     "foreign-key-not-required": presents("mail.p12") | TLS,
     "keystore-without-a-key": presents("trust.p12") | TLS,
     "plain": ADMIN,
-    "latin1": login('username="umlaut" password="s3cret\xfc"'),
     "unicode-escape": login(r'username="umlaut" password="s3cret\u00fc"'),
     "jaas-escapes": login(r'username="odd" password="s3cret\\t\\"\\101"'),
     "jaas-comments": login("username=admin \\\r\n  password='s3cret' /* password=\"old\" isn't valid */"),
@@ -123,11 +122,12 @@ BOTH_FAIL = {
     "store-password": (trusts("trust.p12", password="wrong"), "the password is wrong"),
     "key-password": (presents("split.p12"), "the password does not open"),
     "foreign-key": (presents("mail.p12"), "client certificate"),
-    "utf8": (login('username="umlaut" password="s3cret\xc3\xbc"'), "Invalid username or password"),
+    "utf8": (login('username="umlaut" password="s3cret\xc3\xbc"'), "characters that are not ASCII"),
     "no-extension": (oauth(CLIENT, ISSUER_CA), "logicalCluster"),
     "no-issuer-ca": (oauth(CLIENT, EXTENSION), "the token endpoint: localhost:18443: TLS failed"),
 }
 ONLY_JAVA = {
+    "latin1": (login('username="umlaut" password="s3cret\xfc"'), "characters that are not ASCII"),
     "sha1-broker": (WEAK, "digest algorithm too weak"),
     "sha1-client": (presents("weak.p12"), "ballast.ssl.security.level"),
     "jceks": (trusts("trust.jceks", "JCEKS"), "ssl.truststore.type"),
