@@ -284,7 +284,9 @@ void begin_client_watch(Operation& operation, ClientWatch& watch) {
 ClientVerdict judge_trial(Operation& operation, ClientWatch& watch, const Situation& now,
                           std::span<const std::string> changed) {
     const auto& rollout = operation.work.document.rollout;
-    if (!is_judged(operation, now.view)) {
+    // A cancel after a halt does not accept the errors, which count against the next attempt too.
+    if (!is_judged(operation, now.view) ||
+        (operation.state != OperationState::running && !operation.clients.blamed.empty())) {
         return {.outcome = Outcome::passed};
     }
     if (changed.empty()) {

@@ -162,6 +162,17 @@ TEST_F(ClientsOfAChange, OnlyHaltOneThatProtectsRecords) {
     EXPECT_EQ(cluster.nodes.at("kafka-2").settings, kStrict);
 }
 
+TEST_F(ClientsOfAChange, AreNotAcceptedByACancelAfterTheHalt) {
+    start(OperationKind::settings,
+          {.previous = {{kStrict[0].name, std::nullopt}}, .is_protective = true});
+    pass(60);
+    ASSERT_EQ(last().state, OperationState::halted);
+    steer(OperationEvent::cancel);
+    pass(60);
+    EXPECT_TRUE(is_over(last().state));
+    EXPECT_THAT(last().clients.accepted, IsEmpty());
+}
+
 TEST_F(ClientsOfAChange, HaltARollingOneAfterOneBrokerWheneverTheCoordinatorRestarts) {
     for (int restart = 0; restart < 30; ++restart) {
         cluster = SmallCluster(4, 3, kTwoPairs);
