@@ -39,8 +39,8 @@ def main() -> None:
         samples = [measure(cluster, run % 2 == 1, options.seconds) for run in range(2 * options.runs + 1)]
     finally:
         cluster.stop()
-    # Each run with the canary is compared with the mean of its neighbors, because the JVMs get faster.
-    added = [samples[run] - (samples[run - 1] + samples[run + 1]) / 2 for run in range(1, len(samples), 2)]
+    # The JVMs keep getting faster, so the difference to the next run is an upper bound.
+    added = [samples[run] - samples[run + 1] for run in range(1, len(samples), 2)]
     print("percent of a core, off and on in turn:", *(f"{sample:.2f}" for sample in samples))
     values = {"cpu": statistics.median(added)}
     goals = json.loads((pathlib.Path(__file__).parent / "goals.json").read_text())

@@ -29,7 +29,7 @@ def main():
     parser.add_argument("--rate", type=int, default=80, help="records a second")
     parser.add_argument("--kafka", default="3.9.2", help="4.4.0: without ZooKeeper")
     options = parser.parse_args()
-    variants = {"by hand": itertools.repeat(BY_HAND), "roll": itertools.repeat([["roll", "--wait"]]),
+    variants = {"by hand": itertools.repeat(BY_HAND), "roll": itertools.repeat([["roll", "--role", "kafka", "--wait"]]),
                 "restart": applied("queued.max.requests", (600, 700)),
                 "dynamic": applied("num.io.threads", (9, 10))}
     runs = {name: [] for name in variants}
