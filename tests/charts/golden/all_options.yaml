@@ -260,7 +260,7 @@ spec:
         - ballast-coordinator
         env:
         - name: BALLAST_VALUES_CHECKSUM
-          value: 93c58011b89739b15a5809b36e13e11ce0b86039b03f141bcfb98c53969580b3
+          value: 2fb0c81a27a457a901a809a625e0556f2469114f1dc6c728cdef47cac170259c
         - name: BALLAST_POD_NAME
           valueFrom:
             fieldRef:
@@ -1538,7 +1538,7 @@ metadata:
     ballast.dev/replicas: '2'
     ballast.dev/storage: 1Ti
     ballast.dev/storage-disk-2: 2Ti
-    ballast.dev/values: 93c58011b89739b15a5809b36e13e11ce0b86039b03f141bcfb98c53969580b3
+    ballast.dev/values: 2fb0c81a27a457a901a809a625e0556f2469114f1dc6c728cdef47cac170259c
   labels:
     app.kubernetes.io/component: kafka
     app.kubernetes.io/instance: orders
@@ -1853,7 +1853,7 @@ metadata:
     ballast.dev/replicas: '1'
     ballast.dev/storage: 4Ti
     ballast.dev/storage-disk-3: 4Ti
-    ballast.dev/values: 93c58011b89739b15a5809b36e13e11ce0b86039b03f141bcfb98c53969580b3
+    ballast.dev/values: 2fb0c81a27a457a901a809a625e0556f2469114f1dc6c728cdef47cac170259c
   labels:
     app.kubernetes.io/component: kafka
     app.kubernetes.io/instance: orders
@@ -2168,7 +2168,7 @@ metadata:
     ballast.dev/budgets: 'true'
     ballast.dev/replicas: '5'
     ballast.dev/storage: 20Gi
-    ballast.dev/values: 93c58011b89739b15a5809b36e13e11ce0b86039b03f141bcfb98c53969580b3
+    ballast.dev/values: 2fb0c81a27a457a901a809a625e0556f2469114f1dc6c728cdef47cac170259c
   labels:
     app.kubernetes.io/component: zookeeper
     app.kubernetes.io/instance: orders

@@ -76,7 +76,7 @@ spec:
         - ballast-coordinator
         env:
         - name: BALLAST_VALUES_CHECKSUM
-          value: 061edd516762529223be8c8906789f9e137218717e7c02465d5de0588d8b70e7
+          value: 68c4187e528817f3815ebc141013ae296b2e85d7060e5c95798b258b3b67ba2f
         - name: BALLAST_POD_NAME
           valueFrom:
             fieldRef:
@@ -702,7 +702,7 @@ metadata:
     ballast.dev/budgets: 'true'
     ballast.dev/replicas: '3'
     ballast.dev/storage: 10Gi
-    ballast.dev/values: 061edd516762529223be8c8906789f9e137218717e7c02465d5de0588d8b70e7
+    ballast.dev/values: 68c4187e528817f3815ebc141013ae296b2e85d7060e5c95798b258b3b67ba2f
   labels:
     app.kubernetes.io/component: kafka
     app.kubernetes.io/instance: demo
