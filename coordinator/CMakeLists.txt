@@ -11,4 +11,4 @@ ballast_library(coordinator_event_log SOURCES event_log.cpp DEPS ballast_base ba
 ballast_executable(ballast-coordinator IO
   SOURCES args.cpp coordinator.cpp coordinator_brokers.cpp coordinator_chart.cpp coordinator_nodes.cpp coordinator_upkeep.cpp main.cpp
   DEPS ballast_coordinator_agents ballast_coordinator_api ballast_coordinator_event_log ballast_coordinator_identity ballast_coordinator_inventory ballast_platform_kubernetes
-    ballast_platform_attached ballast_coordinator_reconciler ballast_coordinator_upkeep ballast_init_client ballast_tls ballast_commit CLI11::CLI11)
+    ballast_platform_attached ballast_coordinator_doctor ballast_coordinator_reconciler ballast_coordinator_upkeep ballast_init_client ballast_tls ballast_commit CLI11::CLI11)

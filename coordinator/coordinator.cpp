@@ -160,7 +160,9 @@ GateParts Coordinator::gate_parts() {
         .features = [this] { return read_features(); },
         .agent = [this](const std::string& node) { return keeper_.agent(node); },
         .administer = [this](AdminWork work) { return administer(std::move(work)); },
-        .nodes = &in_.platform->nodes()};
+        .nodes = &in_.platform->nodes(),
+        .check_upgrade =
+            [this](RollOptions options) { return check_upgrade_now(std::move(options)); }};
 }
 
 RunnerParts Coordinator::runner_parts() {
@@ -274,8 +276,10 @@ Result<void> Coordinator::listen_on_all() {
     if (in_.clients) {
         TRY_VOID(listen(address, ports::kCoordinatorTls, routes(), in_.clients));
     }
-    return listen(address, in_.identity.metrics_port, http::Router(make_metrics_routes(api_)),
-                  nullptr);
+    const auto metrics = in_.platform->stand_ins()
+                             .value_or(Platform::StandIns())
+                             .metrics.value_or(http::Endpoint{address, in_.identity.metrics_port});
+    return listen(metrics.address, metrics.port, http::Router(make_metrics_routes(api_)), nullptr);
 }
 
 int Coordinator::run() {

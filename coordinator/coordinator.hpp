@@ -106,6 +106,7 @@ class Coordinator {
     const NodeView* serving_broker();
     boost::asio::awaitable<Result<std::vector<kafka::FeatureLevel>>>
     read_features();  // null: there is none
+    boost::asio::awaitable<Result<UpgradeCheck>> check_upgrade_now(RollOptions options);
     boost::asio::awaitable<void> keep_inventory(std::string operation);
     boost::asio::awaitable<Result<void>> keep_inventory_of(agent_api::Agent& agent,
                                                            std::string operation);

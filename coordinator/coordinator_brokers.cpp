@@ -12,6 +12,7 @@
 #include "coordinator/agents/replica_moves.hpp"
 #include "coordinator/agents/topic_traffic.hpp"
 #include "coordinator/coordinator.hpp"
+#include "coordinator/doctor/examination.hpp"
 #include "coordinator/inventory/inventory_json.hpp"
 #include "coordinator/inventory/read_inventory.hpp"
 #include "coordinator/plan/changes/settings_trial.hpp"
@@ -79,6 +80,14 @@ net::awaitable<Result<std::vector<kafka::FeatureLevel>>> Coordinator::read_featu
     co_return exchange.api_versions().features;
 }
 
+net::awaitable<Result<UpgradeCheck>> Coordinator::check_upgrade_now(RollOptions options) {
+    const auto attachment = in_.platform->stand_ins().value_or(Platform::StandIns());
+    co_return co_await run_blocking(workers_, [&]() -> Result<UpgradeCheck> {
+        TRY(auto facts, examine(attachment.cluster, kSettings, Examined::for_upgrade));
+        facts.target = options.kafka_version;
+        return check_upgrade(facts, options);
+    });
+}
 const NodeView* Coordinator::serving_broker() {
     const auto& nodes = keeper_.view().nodes;
     const auto found = std::ranges::find_if(nodes, [](const NodeView& node) {

@@ -21,10 +21,12 @@ std::vector<WatchedNode> Coordinator::watched_nodes() const {
              .role = node.role,
              .id = node.id,
              .address = node.address,
-             .agent = stand_ins
-                          ? stand_ins->watchers({.cluster = in_.identity.cluster, .id = node.id})
-                          : agent_api::make_http_agent({node.address, node.ports.control},
-                                                       in_.agents, in_.placement),
+             .agent = stand_ins ? stand_ins->watchers({.cluster = in_.identity.cluster,
+                                                       .role = node.role,
+                                                       .id = node.id,
+                                                       .name = node.name})
+                                : agent_api::make_http_agent({node.address, node.ports.control},
+                                                             in_.agents, in_.placement),
              .port = node.ports.control});
     }
     return nodes;

@@ -1,30 +1,33 @@
 #include "common/kafka/api_versions.hpp"
 
+#include <algorithm>
+
 #include "common/base/version.hpp"
 
 namespace ballast::kafka {
 namespace {
 
-std::vector<FeatureLevel> read_finalized_features(Reader& tags) {
+void read_features(Reader& tags, ApiVersions& response) {
+    constexpr std::uint32_t kSupportedFeatures = 0;
     constexpr std::uint32_t kFinalizedFeatures = 2;
-    std::vector<FeatureLevel> features;
     for (auto left = tags.unsigned_varint(); left > 0 && !tags.failed(); --left) {
         const auto tag = tags.unsigned_varint();
         Reader field(tags.raw(tags.unsigned_varint()));
-        if (tag != kFinalizedFeatures) {
+        if (tag != kSupportedFeatures && tag != kFinalizedFeatures) {
             continue;
         }
-        features = field.compact_elements(6, [](Reader& in) {
-            FeatureLevel feature{.name = in.compact_string(), .level = in.int16()};
-            in.int16();  // the lowest level
-            in.skip_tags();
-            return feature;
-        });
+        (tag == kFinalizedFeatures ? response.features : response.supported) =
+            field.compact_elements(6, [](Reader& in) {
+                FeatureLevel feature{.name = in.compact_string(), .level = in.int16()};
+                // The two lists have the ends of the range in opposite orders.
+                feature.level = std::max(feature.level, in.int16());
+                in.skip_tags();
+                return feature;
+            });
         if (field.failed()) {
-            tags.set_error("its finalized features cannot be read");
+            tags.set_error("its features cannot be read");
         }
     }
-    return features;
 }
 
 }  // namespace
@@ -60,7 +63,7 @@ Result<ApiVersions> decode_api_versions(std::int16_t version, std::string_view b
         reader.int32();  // throttle time
     }
     if (flexible) {
-        response.features = read_finalized_features(reader);
+        read_features(reader, response);
     }
     TRY_VOID(reader.finish("ApiVersions"));
     return response;

@@ -15,7 +15,8 @@ namespace ballast::kafka {
 struct ApiVersions {
     std::int16_t error = 0;
     std::vector<VersionRange> ranges;
-    std::vector<FeatureLevel> features = {};  // that the cluster has finalized
+    std::vector<FeatureLevel> features = {};   // that the cluster has finalized
+    std::vector<FeatureLevel> supported = {};  // the highest levels that this node supports
 };
 
 std::string encode_api_versions(std::int16_t version, std::size_t padding = 0);

@@ -1,4 +1,4 @@
-// DescribeCluster (key 60), version 1: the KRaft controllers and their leader.
+// DescribeCluster (key 60): the KRaft controllers and their leader, and the rights of a login.
 #pragma once
 
 #include <cstdint>
@@ -22,5 +22,10 @@ struct ClusterDescription {
 // them.
 std::string encode_describe_controllers();
 Result<ClusterDescription> decode_describe_controllers(std::string_view body);
+
+// Version 0, asked of a broker: whether the login has the ACL Alter on the cluster.
+std::string encode_describe_cluster_rights();
+// Errors: invalid; refused, with Kafka's words.
+Result<bool> decode_may_alter_cluster(std::string_view body);
 
 }  // namespace ballast::kafka

@@ -56,7 +56,7 @@ void read_node(Reader& reader, QuorumDescription& quorum) {
     for_each_struct(reader, kLeastListener, [&] {
         auto& listener = known.emplace_back();
         listener.name = reader.compact_string();
-        reader.compact_string();  // host
+        listener.host = reader.compact_string();
         listener.port = static_cast<std::uint16_t>(reader.int16());
     });
 }

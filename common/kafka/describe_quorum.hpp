@@ -24,6 +24,7 @@ struct QuorumReplica {
 struct VoterListener {
     std::string name;
     std::uint16_t port = 0;
+    std::string host = {};
 };
 
 struct QuorumDescription {

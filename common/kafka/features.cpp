@@ -18,12 +18,17 @@ struct ReleaseLevel {
 
 // As `kafka-storage.sh version-mapping` tells them.
 constexpr std::array kReleaseLevels{
-    ReleaseLevel{"3.9", "metadata.version", 21}, ReleaseLevel{"4.0", "metadata.version", 25},
-    ReleaseLevel{"4.0", "group.version", 1},     ReleaseLevel{"4.0", "transaction.version", 2},
-    ReleaseLevel{"4.1", "metadata.version", 27}, ReleaseLevel{"4.1", kEligibleLeaders, 1},
-    ReleaseLevel{"4.2", "metadata.version", 29}, ReleaseLevel{"4.2", "share.version", 1},
-    ReleaseLevel{"4.2", "streams.version", 1},   ReleaseLevel{"4.3", "metadata.version", 30},
-    ReleaseLevel{"4.4", "metadata.version", 33}, ReleaseLevel{"4.4", "share.version", 2},
+    ReleaseLevel{"3.0", "metadata.version", 1},    ReleaseLevel{"3.1", "metadata.version", 2},
+    ReleaseLevel{"3.2", "metadata.version", 3},    ReleaseLevel{"3.3", "metadata.version", 7},
+    ReleaseLevel{"3.4", "metadata.version", 8},    ReleaseLevel{"3.5", "metadata.version", 11},
+    ReleaseLevel{"3.6", "metadata.version", 14},   ReleaseLevel{"3.7", "metadata.version", 19},
+    ReleaseLevel{"3.8", "metadata.version", 20},   ReleaseLevel{"3.9", "metadata.version", 21},
+    ReleaseLevel{"4.0", "metadata.version", 25},   ReleaseLevel{"4.0", "group.version", 1},
+    ReleaseLevel{"4.0", "transaction.version", 2}, ReleaseLevel{"4.1", "metadata.version", 27},
+    ReleaseLevel{"4.1", kEligibleLeaders, 1},      ReleaseLevel{"4.2", "metadata.version", 29},
+    ReleaseLevel{"4.2", "share.version", 1},       ReleaseLevel{"4.2", "streams.version", 1},
+    ReleaseLevel{"4.3", "metadata.version", 30},   ReleaseLevel{"4.4", "metadata.version", 33},
+    ReleaseLevel{"4.4", "share.version", 2},
 };
 
 Result<void> read_feature_error(Reader& reader) {
@@ -49,6 +54,18 @@ std::vector<FeatureLevel> release_levels(std::string_view minor) {
     return levels;
 }
 
+std::string release_of(std::span<const FeatureLevel> supported) {
+    const auto highest = level_of(supported, kMetadataVersion);
+    std::string_view found;
+    for (const auto& [since, feature, level] : kReleaseLevels) {
+        if (feature == kMetadataVersion && level <= highest) {
+            found = since;
+        }
+    }
+    return highest > level_of(release_levels(kNewestRelease), kMetadataVersion)
+               ? ""
+               : std::string(found);
+}
 std::int16_t level_of(std::span<const FeatureLevel> levels, std::string_view feature) {
     const auto at = std::ranges::find(levels, feature, &FeatureLevel::name);
     return at == levels.end() ? std::int16_t{0} : at->level;

@@ -206,7 +206,12 @@ net::awaitable<Result<SettingInForce>> read_setting(AskedAgent asked, std::strin
     }
     const auto& entry = found.front();
     const BrokerSettings same{{.name = name, .value = entry.value}};
-    CO_TRY(auto verdicts, co_await judge(kafka, same, own));
+    auto judged = co_await judge(kafka, same, own);
+    // A cluster that is attached read-only is not even asked to validate a change.
+    if (!judged && judged.error().code == "READ_ONLY") {
+        judged = std::vector{judge_setting(same.front(), found, own)};
+    }
+    CO_TRY(auto verdicts, std::move(judged));
     co_return SettingInForce{.value = entry.value,
                              .is_secret = entry.sensitive,
                              .source = std::string(source_of(entry)),

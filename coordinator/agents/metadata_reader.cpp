@@ -318,9 +318,13 @@ net::awaitable<bool> MetadataReader::read_quorum(Access& access, std::int32_t br
     view.leader = leader->id;
     for (const auto& voter : told->voters) {
         const bool has_left = kafka::present_replica(*told, voter.id)->directory != voter.directory;
+        const auto& listeners = told->listeners[voter.id];
+        const auto first = listeners.empty() ? kafka::VoterListener() : listeners.front();
         view.voters.push_back({.id = voter.id,
                                .follows = kafka::follows(voter, *leader) && !has_left,
-                               .has_left = has_left});
+                               .has_left = has_left,
+                               .host = first.host,
+                               .port = first.port});
     }
     std::ranges::sort(view.voters, {}, &QuorumView::Voter::id);
     const auto* const self = kafka::present_replica(*told, broker);

@@ -48,7 +48,10 @@ Json::Value topics_answer(const ClusterView& view, Moment moment, const TopicQue
 
 Json::Value blockers_value(const std::vector<Blocker>& blockers);
 Json::Value may_stop_answer(const ClusterView& view, Moment moment, const MayStop& result);
-Json::Value plan_answer(const ClusterView& view, Moment moment, const RollOptions& options);
+Json::Value plan_answer(const ClusterView& view, Moment moment, const RollOptions& options,
+                        const UpgradeCheck& upgrade = {});
+// An object with a member for each feature.
+Json::Value features_value(const std::vector<kafka::FeatureLevel>& levels);
 
 // `last_step` is that of the operation that is not over yet; the others need none.
 Json::Value operation_answer(const Operation& operation, const Step& last_step, Moment moment);

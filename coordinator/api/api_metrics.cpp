@@ -9,6 +9,7 @@
 #include "coordinator/api/gauges.hpp"
 #include "coordinator/api/operation_figures.hpp"
 #include "coordinator/operations/stalls.hpp"
+#include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/health/partition_counts.hpp"
 #include "coordinator/plan/health/verdict.hpp"
 
@@ -61,6 +62,35 @@ void add_partitions(prometheus::Registry& now, const ClusterView& view) {
     add("reassigning", counts.reassigning);
 }
 
+// Alerts and dashboards use these where no agent exports Kafka's own metrics.
+void add_attached(prometheus::Registry& now, const ClusterView& view) {
+    if (!view.agentless) {
+        return;
+    }
+    Gauges(now, "ballast_cluster_attached", "Present only for an attached cluster; always 1")
+        .add({}, 1);
+    Gauges(now, "ballast_cluster_active_controllers",
+           "1 while an attached cluster is known to have an active controller")
+        .add({}, has_fresh_metadata(view) && view.kafka.controller ? 1 : 0);
+    Gauges leaders(now, "ballast_broker_leaders",
+                   "Number of partitions that a broker of an attached cluster leads");
+    Gauges replicas(now, "ballast_broker_replicas",
+                    "Number of replicas on a broker of an attached cluster");
+    Gauges disks(now, "ballast_broker_disk_free_ratio",
+                 "Free share of the fullest disk of a broker of an attached cluster");
+    const auto counts = count_by_broker(view);
+    for (const auto* const node : nodes_of(view, Role::kafka)) {
+        if (const auto broker = view.kafka.partitions.find_broker(node->id)) {
+            leaders.add({{"node", node->name}}, static_cast<double>(counts[*broker].leaders));
+            replicas.add({{"node", node->name}},
+                         static_cast<double>(counts[*broker].replicas.total));
+        }
+        if (node->disk_total_bytes > 0) {
+            disks.add({{"node", node->name}}, static_cast<double>(node->disk_free_bytes) /
+                                                  static_cast<double>(node->disk_total_bytes));
+        }
+    }
+}
 void add_canary(prometheus::Registry& now, const ClusterView& view) {
     if (view.own.probed.empty()) {
         return;
@@ -120,6 +150,7 @@ void add_view(prometheus::Registry& now, const ClusterView& view, SteadyTime mom
     add_nodes(now, view);
     add_health(now, view, planned);
     add_partitions(now, view);
+    add_attached(now, view);
     add_canary(now, view);
 }
 

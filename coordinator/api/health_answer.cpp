@@ -47,6 +47,13 @@ std::optional<double> age_seconds(const ClusterView& view, SteadyTime now) {
     return oldest ? std::optional(seconds_between(*oldest, now)) : std::nullopt;
 }
 
+Json::Value features_value(const std::vector<kafka::FeatureLevel>& levels) {
+    Json::Value out(Json::objectValue);
+    for (const auto& feature : levels) {
+        out[feature.name] = feature.level;
+    }
+    return out;
+}
 void put_age(const ClusterView& view, Moment moment, Json::Value& answer) {
     const auto age = age_seconds(view, moment.steady);
     if (view.agentless) {

@@ -89,6 +89,9 @@ Json::Value nodes_answer(const ClusterView& view, Moment moment) {
     const auto by_broker = count_by_broker(view);
     Json::Value out;
     put_age(view, moment, out);
+    if (view.agentless) {
+        out["features"] = features_value(view.agentless->features);
+    }
     out["nodes"] = json_array(view.nodes, [&](const auto& node) {
         return node_value(view, node, moment.steady, by_broker);
     });

@@ -30,7 +30,8 @@ std::unexpected<Error> wrong(std::string message) {
 
 Result<RollOptions> read_plan(const Json::Value& root) {
     const JsonView view(root);
-    TRY_VOID(view.only({"kind", "role", "nodes", "max_parallel", "spare", "allow_unavailable"}));
+    TRY_VOID(view.only({"kind", "role", "nodes", "max_parallel", "spare", "allow_unavailable",
+                        "kafka_version", "allow_client_errors"}));
     TRY(const auto kind, view.string("kind"));
     return kind == "roll" ? read_roll_options(root)
                           : wrong("/kind: must be roll, the only kind that this route plans");

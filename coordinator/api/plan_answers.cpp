@@ -49,9 +49,23 @@ Json::Value may_stop_answer(const ClusterView& view, Moment moment, const MaySto
     return out;
 }
 
-Json::Value plan_answer(const ClusterView& view, Moment moment, const RollOptions& options) {
-    const auto plan = plan_roll(view, options);
+Json::Value plan_answer(const ClusterView& view, Moment moment, const RollOptions& options,
+                        const UpgradeCheck& upgrade) {
+    auto chosen = options;
+    chosen.nodes = options.kafka_version.empty() ? options.nodes : upgrade.nodes;
+    auto plan = options.kafka_version.empty() || !chosen.nodes.empty() ? plan_roll(view, chosen)
+                                                                       : RollPlan();
+    plan.refused.insert(plan.refused.begin(), upgrade.blockers.begin(), upgrade.blockers.end());
     Json::Value out;
+    if (!options.kafka_version.empty()) {
+        out["kafka_version"] = options.kafka_version;
+    }
+    for (const auto& note : upgrade.notes) {
+        out["notes"].append(note);
+    }
+    if (view.agentless && view.agentless->uses_zookeeper && options.kafka_version.empty()) {
+        out["notes"].append("Ballast neither checks nor restarts the ZooKeeper servers");
+    }
     out["kind"] = "roll";
     out["batches"] = batches_value(plan.batches);
     if (!plan.last.empty()) {

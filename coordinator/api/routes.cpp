@@ -28,6 +28,7 @@
 #include "coordinator/operations/stalls.hpp"
 #include "coordinator/plan/changes/birth.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/reconcile/gate/version_change.hpp"
 #include "coordinator/reconcile/recovery_plan.hpp"
 
 namespace ballast::coordinator {
@@ -86,13 +87,6 @@ http::Handler over_view(ApiParts& parts, OfView answer) {
     return [&parts, answer](const Request& request) {
         return is_at_rest(parts) ? catch_up_and_answer(parts, answer, request)
                                  : answer_now(answer_over_view(parts, answer, request));
-    };
-}
-
-// For who asks before an act: what was true only before the question is no answer.
-http::Handler over_caught_up_view(ApiParts& parts, OfView answer) {
-    return [&parts, answer](Request request) {
-        return catch_up_and_answer(parts, answer, std::move(request));
     };
 }
 
@@ -177,9 +171,19 @@ net::awaitable<Response> get_birth(ApiParts& parts, Request request) {
     co_return http::json_response(out);
 }
 
-Response post_plan(const ClusterView& view, Moment moment, const Request& request) {
+net::awaitable<Response> post_roll_plan(ApiParts& parts, Request request) {
     const auto options = parse_plan_request(request.body);
-    return options ? http::json_response(plan_answer(view, moment, *options)) : options.error();
+    if (!options) {
+        co_return options.error();
+    }
+    const auto upgrade = co_await check_upgrade_roll(parts, *options);
+    if (!upgrade) {
+        co_return refusal_response({.error = upgrade.error()});
+    }
+    co_await parts.catch_up();
+    const auto view = parts.view();
+    co_return view ? http::json_response(plan_answer(*view, now_of(parts), *options, *upgrade))
+                   : no_view();
 }
 
 net::awaitable<Response> post_login_link(ApiParts& parts, Request request) {
@@ -270,9 +274,10 @@ ApiOperation topics(ApiParts& parts) {
 }
 
 ApiOperation plan(ApiParts& parts) {
-    auto operation = get_view(parts, "/v1/plan", post_plan, "plan",
-                              "Plans the batches of a rolling restart without starting it", "Plan");
-    operation.route.handler = over_caught_up_view(parts, post_plan);
+    auto operation = get("/v1/plan", bind(parts, post_roll_plan), "plan",
+                         "Plans the batches of a rolling restart without starting it", "Plan");
+    operation.needs_view = true;
+    operation.refusals = {409};
     operation.route.method = "POST";
     operation.route.only_reads = true;
     operation.route.body_limit = kPlanBody;

@@ -73,7 +73,9 @@ net::awaitable<Response> get_setting(ApiParts& parts, Request request) {
     out["source"] = found->source;
     out["changes"] = change_by(found->verdict.result);
     out["why"] = document::without_secret(found->verdict.why);
-    if (const auto owned = document::find_owned_key(ballast::Role::kafka, name)) {
+    const auto view = parts.view();
+    if (const auto owned = document::find_owned_key(ballast::Role::kafka, name);
+        owned && !(view && view->agentless)) {
         out["changes"] = "refused";
         out["why"] =
             fmt::format("Ballast manages this setting: {}; {}", owned->reason, owned->instead);

@@ -15,6 +15,29 @@ std::string broker_name(std::int32_t id) {
     return fmt::format("kafka-{}", id);
 }
 
+std::string controller_name(std::int32_t id) {
+    return fmt::format("controller-{}", id);
+}
+
+Result<ControllerAddresses> parse_controllers(std::string_view list) {
+    ControllerAddresses found;
+    for (const auto entry : split(list, ',')) {
+        if (trim(entry).empty()) {
+            continue;
+        }
+        const auto parts = split(trim(entry), '@');
+        const auto id = parse_integer(parts.front()).value_or(-1);
+        const auto address = kafka::parse_endpoint(parts.back(), 0);
+        if (parts.size() != 2 || id < 0 || id > INT32_MAX || !address || address->port == 0 ||
+            !found.emplace(static_cast<std::int32_t>(id), *address).second) {
+            return fail(ErrorKind::invalid,
+                        fmt::format("--controllers: '{}' is not like "
+                                    "101@controller-1.example.org:9093, or repeats an ID",
+                                    trim(entry)));
+        }
+    }
+    return found;
+}
 Result<std::shared_ptr<DirectCluster>> DirectCluster::open(const Options& options) {
     auto cluster = std::make_shared<DirectCluster>();
     TRY(cluster->connector_, kafka::Connector::load(options.properties, options.directory));
@@ -32,6 +55,7 @@ Result<std::shared_ptr<DirectCluster>> DirectCluster::open(const Options& option
                     "name a broker with --bootstrap-server HOST:PORT, or with bootstrap.servers in "
                     "the file of --command-config");
     }
+    TRY(cluster->given_, parse_controllers(options.controllers));
     cluster->allows_changes_ = options.allows_changes;
     cluster->cluster_id_ = options.cluster_id;
     return cluster;
@@ -97,6 +121,7 @@ Result<void> DirectCluster::learn(const kafka::Metadata& metadata) {
     }
     for (const auto& broker : metadata.brokers) {
         brokers_[broker.id] = {.address = broker, .is_registered = true};
+        controllers_.erase(broker.id);  // It is a combined node that was down.
     }
     return {};
 }
@@ -104,8 +129,30 @@ Result<void> DirectCluster::learn(const kafka::Metadata& metadata) {
 void DirectCluster::remember(const kafka::Broker& broker) {
     const std::scoped_lock lock(mutex_);
     brokers_.try_emplace(broker.id, broker);
+    controllers_.erase(broker.id);
 }
 
+void DirectCluster::learn_voters(const std::vector<QuorumView::Voter>& voters) {
+    const std::scoped_lock lock(mutex_);
+    controllers_.clear();
+    for (const auto& voter : voters) {
+        if (!brokers_.contains(voter.id)) {
+            controllers_[voter.id] = address_of(voter);
+        }
+    }
+}
+
+http::Endpoint DirectCluster::address_of(const QuorumView::Voter& voter) const {
+    return given_.contains(voter.id) ? given_.at(voter.id) : http::Endpoint{voter.host, voter.port};
+}
+ControllerAddresses DirectCluster::controllers() const {
+    const std::scoped_lock lock(mutex_);
+    return controllers_;
+}
+
+std::string DirectCluster::name_of(std::int32_t id) const {
+    return controllers().contains(id) ? controller_name(id) : broker_name(id);
+}
 std::map<std::int32_t, DirectBroker> DirectCluster::brokers() const {
     const std::scoped_lock lock(mutex_);
     return brokers_;

@@ -6,6 +6,7 @@
 #include <set>
 #include "common/agent_api/agent.hpp"
 #include "common/kafka_client/connector.hpp"
+#include "coordinator/model/cluster_view.hpp"
 
 namespace ballast::coordinator {
 
@@ -14,6 +15,12 @@ struct DirectBroker {
     bool is_registered = false;
 };
 
+// The host is empty if the address is not known.
+using ControllerAddresses = std::map<std::int32_t, http::Endpoint>;
+// Reads a list like that of controller.quorum.voters. Errors: invalid.
+Result<ControllerAddresses> parse_controllers(std::string_view list);
+
+std::string controller_name(std::int32_t id);
 std::string broker_name(std::int32_t id);
 // The reason and the next step for a broker that is not registered.
 inline constexpr const char* kNotListed = "Kafka does not list it";
@@ -30,7 +37,8 @@ class DirectCluster {
         std::filesystem::path properties;
         std::filesystem::path directory;  // for relative paths
         bool allows_changes = false;
-        std::string cluster_id = {};  // If it is set, another cluster is refused.
+        std::string cluster_id = {};   // If it is set, another cluster is refused.
+        std::string controllers = {};  // These addresses override those that Kafka reports.
     };
     // Blocks on files, but does not connect. Errors: invalid.
     static Result<std::shared_ptr<DirectCluster>> open(const Options& options);
@@ -42,9 +50,14 @@ class DirectCluster {
     Result<void> learn(const kafka::Metadata& metadata);
     // Adds a broker that Kafka does not list now, unless it is known.
     void remember(const kafka::Broker& broker);
+    // Replaces the dedicated controllers with those of the voters that are not brokers.
+    void learn_voters(const std::vector<QuorumView::Voter>& voters);
 
     std::map<std::int32_t, DirectBroker> brokers() const;
     DirectBroker broker(std::int32_t id) const;
+    ControllerAddresses controllers() const;
+    http::Endpoint address_of(const QuorumView::Voter& voter) const;
+    std::string name_of(std::int32_t id) const;
     std::string cluster_id() const;
     bool allows_changes() const { return allows_changes_; }
     const kafka::Connector& connector() const { return *connector_; }
@@ -60,6 +73,8 @@ class DirectCluster {
     mutable std::mutex mutex_;
     std::string cluster_id_;
     std::map<std::int32_t, DirectBroker> brokers_;
+    ControllerAddresses given_;
+    ControllerAddresses controllers_;
 
     boost::asio::awaitable<Result<kafka::Connection>> greet(http::Endpoint server,
                                                             std::chrono::milliseconds limit);

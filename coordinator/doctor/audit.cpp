@@ -16,6 +16,10 @@ std::int64_t Settings::number(std::string_view key, std::int64_t fallback) const
     return parse_integer(text(key)).value_or(fallback);
 }
 
+bool AuditFacts::has_all_settings() const {
+    return std::ssize(brokers) >= std::ranges::count(view.nodes, Role::kafka, &NodeView::role) &&
+           topics.size() >= view.kafka.partitions.topics().size();
+}
 AuditCheck brokers_where(bool (*is_broken)(const Settings&)) {
     return [is_broken](const AuditFacts& facts) {
         Subjects found;

@@ -9,6 +9,7 @@
 #include "coordinator/model/cluster_view.hpp"
 #include "coordinator/model/disk_use.hpp"
 #include "coordinator/plan/finding.hpp"
+#include "coordinator/plan/stops/roll_plan.hpp"
 
 namespace ballast::coordinator {
 
@@ -49,7 +50,10 @@ struct AuditFacts {
     std::vector<std::string> failed_group_partitions = {};
     std::vector<std::string> failed_transaction_coordinators = {};
     std::vector<std::string> late_transactions = {};
-    std::string unjudged_transactions = {};  // which ones, and why; it may be empty
+    std::string unjudged_transactions = {};     // which ones, and why; it may be empty
+    std::string target{kafka::kNewestRelease};  // The upgrade rules judge a change to this version.
+
+    bool has_all_settings() const;
 };
 
 // The names of the brokers, topics or other things that break a rule.
@@ -75,7 +79,12 @@ std::vector<AuditRule> security_rules();
 std::vector<AuditRule> fault_rules();
 // All of the four above, the most severe first.
 std::vector<AuditRule> audit_rules();
-// What must change before a migration to KRaft or an upgrade to Kafka 4.
+// What must change before an upgrade, including the migration to KRaft that Kafka 4 needs. All but
+// the informational ones block it.
 std::vector<AuditRule> upgrade_rules();
+// The oldest version that a broker is known to run, or else the target.
+std::string oldest_broker_version(const AuditFacts& facts);
+// Judges an upgrade of an attached cluster to the target by those rules.
+UpgradeCheck check_upgrade(const AuditFacts& facts, const RollOptions& options);
 
 }  // namespace ballast::coordinator

@@ -175,8 +175,9 @@ std::vector<AuditRule> broker_rules() {
          })},
         {"FEW_BROKERS", warning,
          "With fewer than three brokers, no restart is both available and durable.",
-         "Run at least three brokers.",
-         cluster_where([](const AuditFacts& facts) { return facts.view.nodes.size() < 3; })},
+         "Run at least three brokers.", cluster_where([](const AuditFacts& facts) {
+             return nodes_of(facts.view, Role::kafka).size() < 3;
+         })},
         {"QUORUM_SIZE", warning,
          "One controller is a single point of failure, and an even number tolerates no more "
          "failures than one fewer.",

@@ -10,8 +10,11 @@
 #include "common/tls/served_certificate.hpp"
 #include "coordinator/admin/direct_agents.hpp"
 #include "coordinator/admin/groups/group_reader.hpp"
+#include "coordinator/agents/concurrent_calls.hpp"
 #include "coordinator/agents/metadata_reader.hpp"
-#include "coordinator/direct/topic_rights.hpp"
+#include "coordinator/direct/broker_version.hpp"
+#include "coordinator/direct/controller_state.hpp"
+#include "coordinator/direct/login_rights.hpp"
 #include "coordinator/doctor/fault_search.hpp"
 #include "coordinator/plan/evidence.hpp"
 
@@ -20,10 +23,12 @@ namespace {
 
 using boost::asio::awaitable;
 
-Settings to_settings(const kafka::ResourceConfig& config) {
+Settings to_settings(const kafka::ResourceConfig& config, bool with_defaults = true) {
     Settings settings;
     for (const auto& entry : config.entries) {
-        settings.values[entry.name] = entry.value.value_or("");
+        if (with_defaults || entry.source != kafka::ConfigSource::built_in) {
+            settings.values[entry.name] = entry.value.value_or("");
+        }
         if (entry.source != kafka::ConfigSource::built_in) {
             settings.changed.insert(entry.name);
         }
@@ -33,11 +38,15 @@ Settings to_settings(const kafka::ResourceConfig& config) {
 
 class Examination {
   public:
-    Examination(std::shared_ptr<DirectCluster> cluster, std::chrono::milliseconds limit)
-        : cluster_(std::move(cluster)), limit_(limit), brokers_(direct_agents(cluster_), limit) {}
+    Examination(std::shared_ptr<DirectCluster> cluster, std::chrono::milliseconds limit,
+                Examined scope)
+        : cluster_(std::move(cluster)),
+          limit_(limit),
+          scope_(scope),
+          brokers_(direct_agents(cluster_), limit) {}
 
     Result<AuditFacts> run(const kafka::ApiVersions& versions) {
-        facts_.features = versions.features;
+        facts_.features = agentless_->features = versions.features;
         agentless_->uses_zookeeper =
             !kafka::choose_version(kafka::ApiKey::describe_quorum, versions.ranges);
         auto& view = facts_.view;
@@ -62,24 +71,15 @@ class Examination {
                         "cannot read Kafka's metadata: " + view.kafka.failure);
         }
         add_unlisted_brokers();
+        TRY_VOID(run_here(add_controllers()));
         ask(reached_, &Examination::read_disks, "the log directories");
         ask(reached_, &Examination::read_broker_settings, "the broker settings",
             "DescribeConfigs on the cluster");
         ask({reached_.front()}, &Examination::read_topic_settings, "the topic settings",
             "DescribeConfigs on all topics");
-        ask({reached_.front()}, &Examination::read_acls, "the ACLs", "Describe on the cluster");
-        if (const auto& tls = cluster_->connector().tls(); tls.context) {
-            ask(reached_, &Examination::read_certificate, "a broker's certificate");
-            read_refused_certificates();
-            if (const auto expires = tls.expires()) {
-                facts_.certificates["this client"] = *expires;
-            }
+        if (scope_ == Examined::everything) {
+            read_the_rest();
         }
-        GroupReader reader(direct_agents(cluster_), limit_);
-        read_groups(reader);
-        search_for_faults(reader, clock_, facts_);
-        const auto& server = cluster_->servers().front().address;
-        facts_.is_remote = server != "localhost" && !is_loopback(server);
         // The report is about the moment of its snapshot, however long the rest took.
         view.now = *view.kafka.taken;
         view.wall = clock_.wall();
@@ -90,6 +90,7 @@ class Examination {
   private:
     std::shared_ptr<DirectCluster> cluster_;
     std::chrono::milliseconds limit_;
+    Examined scope_;
     SystemClock clock_;
     AskedBrokers brokers_;
     AskedBrokers::List reached_;
@@ -114,6 +115,21 @@ class Examination {
         }
     }
 
+    void read_the_rest() {
+        ask({reached_.front()}, &Examination::read_acls, "the ACLs", "Describe on the cluster");
+        if (const auto& tls = cluster_->connector().tls(); tls.context) {
+            ask(reached_, &Examination::read_certificate, "a broker's certificate");
+            read_refused_certificates();
+            if (const auto expires = tls.expires()) {
+                facts_.certificates["this client"] = *expires;
+            }
+        }
+        GroupReader reader(direct_agents(cluster_), limit_);
+        read_groups(reader);
+        search_for_faults(reader, clock_, facts_);
+        const auto& server = cluster_->servers().front().address;
+        facts_.is_remote = server != "localhost" && !is_loopback(server);
+    }
     void note_unreachable(const NodeView& node) {
         agentless_->blind_spot = fmt::format(
             "{} cannot be asked, so it may have topics that this login does not see", node.name);
@@ -131,6 +147,9 @@ class Examination {
             node.state = node_state::kServing;
             node.ready = true;
             node.incarnation = "running";
+            node.version =
+                (co_await read_broker_version(broker.exchange, address.id, {.time = limit_}))
+                    .value_or("");
             reached_.push_back(&broker);
         } else {
             if (greeted.error().code == "SHARED_ADDRESS") {
@@ -184,6 +203,43 @@ class Examination {
         std::ranges::sort(nodes, {}, &NodeView::id);
     }
 
+    awaitable<void> add_controller(std::int32_t id, http::Endpoint address) {
+        constexpr std::chrono::milliseconds kControllerLimit{2000};
+        const auto limit = std::min(limit_, kControllerLimit);
+        ControllerPort probe;
+        const auto port = co_await probe.read(address, cluster_->connector().tls().context, limit);
+        DirectAgent broker(cluster_, reached_.front()->agent.id);
+        auto seen = controller_state(port, co_await await_fetch(broker, id, limit), false);
+        facts_.view.nodes.push_back(
+            {.name = controller_name(id),
+             .role = Role::controller,
+             .id = id,
+             .address = address.address,
+             .heard = seen.state.empty() ? std::nullopt : std::optional(clock_.steady()),
+             .silence = seen.state.empty() ? port.problem : "",
+             .state = seen.state,
+             .ready = seen.state == node_state::kServing,
+             .reason = std::move(seen.reason),
+             .next_step = std::move(seen.next_step),
+             .incarnation = seen.state == node_state::kStopped ? "" : "running",
+             .version = port.version});
+    }
+
+    awaitable<Result<void>> add_controllers() {
+        auto voters = facts_.view.kafka.quorum.voters;
+        std::erase_if(voters, [&](const auto& voter) {
+            return find_broker(facts_.view, voter.id) != nullptr;
+        });
+        std::vector<awaitable<void>> calls;
+        calls.reserve(voters.size());
+        for (const auto& voter : voters) {
+            calls.push_back(add_controller(voter.id, cluster_->address_of(voter)));
+        }
+        co_await run_concurrently(std::move(calls));
+        std::ranges::sort(facts_.view.nodes, {},
+                          [](const NodeView& node) { return std::pair(node.role, node.id); });
+        co_return Result<void>();
+    }
     awaitable<Result<void>> read_disks(AskedBroker& broker) {
         auto disks = co_await read_visible_disks(*broker.agent.api, visible_, limit_);
         if (disks) {
@@ -234,7 +290,8 @@ class Examination {
             for (const auto& config : configs) {
                 if (config.error != kDeletedMeanwhile) {
                     CO_TRY_VOID(kafka::check_error(config.error, config.message));
-                    facts_.topics[config.resource.name] = to_settings(config);
+                    facts_.topics[config.resource.name] =
+                        to_settings(config, scope_ == Examined::everything);
                 }
             }
         }
@@ -309,9 +366,9 @@ class Examination {
 }  // namespace
 
 Result<AuditFacts> examine(const std::shared_ptr<DirectCluster>& cluster,
-                           std::chrono::milliseconds limit) {
+                           std::chrono::milliseconds limit, Examined scope) {
     TRY(const auto versions, run_here(cluster->bootstrap(limit)));
-    return Examination(cluster, limit).run(versions);
+    return Examination(cluster, limit, scope).run(versions);
 }
 
 }  // namespace ballast::coordinator

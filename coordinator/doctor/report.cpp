@@ -24,6 +24,18 @@ Json::Value broken_rules(const std::vector<AuditRule>& rules, const AuditFacts& 
     return out;
 }
 
+Json::Value node_row(const ClusterView& view, const NodeView& node) {
+    const auto may = may_stop(view, {&node.name, 1}, {});
+    Json::Value out;
+    out["name"] = node.name;
+    out["id"] = node.id;
+    out["host"] = node.address;
+    out["state"] = node.heard ? node.state : "UNREACHABLE";
+    out["version"] = text_or_null(node.version);
+    out["may_stop"] = std::string(to_string(may.answer));
+    out["blockers"] = blockers_value(may.blockers);
+    return out;
+}
 Json::Value broker_rows(const AuditFacts& facts) {
     const auto& view = facts.view;
     const auto& table = view.kafka.partitions;
@@ -37,34 +49,26 @@ Json::Value broker_rows(const AuditFacts& facts) {
         }
     }
     Json::Value out(Json::arrayValue);
-    for (const auto& node : view.nodes) {
-        const auto may = may_stop(view, {&node.name, 1}, {});
+    for (const auto* const broker : nodes_of(view, Role::kafka)) {
+        const auto& node = *broker;
         const auto disks = facts.disks.find(node.id);
-        auto& entry = out.append(Json::Value());
-        entry["name"] = node.name;
-        entry["id"] = node.id;
-        entry["host"] = node.address;
+        auto& entry = out.append(node_row(view, node));
         entry["rack"] = node.rack;
-        entry["state"] = node.heard ? node.state : "UNREACHABLE";
         entry["replicas"] = count_value(replicas[node.id]);
         entry["leaders"] =
             lacks_listener(view.kafka, node.id) ? Json::Value() : count_value(leaders[node.id]);
         entry["bytes"] =
             disks == facts.disks.end() ? Json::Value() : Json::Int64{disks->second.bytes};
-        entry["may_stop"] = std::string(to_string(may.answer));
-        entry["blockers"] = blockers_value(may.blockers);
     }
     return out;
 }
 
 // The active controller applies its own values, and a broker reports only the broker's.
 std::string unread_controller_settings(const ClusterView& view) {
-    const bool has_dedicated = std::ranges::any_of(
-        view.kafka.quorum.voters,
-        [&](const auto& voter) { return find_broker(view, voter.id) == nullptr; });
-    return has_dedicated ? "; also unclean.leader.election.enable and default.replication.factor "
-                           "on the dedicated controllers, which apply their own values"
-                         : "";
+    return !nodes_of(view, Role::controller).empty()
+               ? "; also unclean.leader.election.enable and default.replication.factor "
+                 "on the dedicated controllers, which apply their own values"
+               : "";
 }
 
 // Null if no plan is possible now.
@@ -93,6 +97,13 @@ Json::Value doctor_report(const AuditFacts& facts) {
     out["partitions"] = count_value(view.kafka.partitions.partitions());
     out["health"] = health_answer(view, moment);
     out["brokers"] = broker_rows(facts);
+    out["controllers"] = Json::arrayValue;
+    for (const auto* const node : nodes_of(view, Role::controller)) {
+        out["controllers"].append(node_row(view, *node))["is_leader"] =
+            view.kafka.quorum.leader == node->id;
+    }
+    out["features"] = features_value(facts.features);
+    out["upgrade_target"] = facts.target;
     out["roll_plan"] = plan_answer(view, moment, {});
     out["balance"] = balance_summary(facts);
     out["groups"] = Json::arrayValue;
@@ -107,8 +118,7 @@ Json::Value doctor_report(const AuditFacts& facts) {
     }
     out["complete"]["groups"] = facts.has_all_groups;
     out["complete"]["topics"] = view.agentless->blind_spot.empty();
-    out["complete"]["settings"] = facts.brokers.size() >= view.nodes.size() &&
-                                  facts.topics.size() >= view.kafka.partitions.topics().size();
+    out["complete"]["settings"] = facts.has_all_settings();
     out["certificates"] = Json::objectValue;
     for (const auto& [owner, expires] : facts.certificates) {
         out["certificates"][owner] = to_rfc3339(expires);

@@ -1,8 +1,11 @@
-// What blocks a migration to KRaft or an upgrade to Kafka 4.
+// What blocks an upgrade, or the migration to KRaft that Kafka 4 needs.
 #include <fmt/format.h>
 #include <algorithm>
 #include "common/base/text.hpp"
+#include "common/document/protocol_version.hpp"
 #include "coordinator/doctor/audit.hpp"
+#include "coordinator/plan/changes/version_check.hpp"
+#include "coordinator/plan/evidence.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -21,9 +24,49 @@ bool is_version_below(std::string_view version, std::int64_t major, std::int64_t
 
 constexpr std::int16_t kMetadataVersionOf33 = 7;
 
-}  // namespace
+bool aims_at_kafka_4(const AuditFacts& facts) {
+    return !document::is_older_minor(facts.target, "4.0");
+}
 
-std::vector<AuditRule> upgrade_rules() {
+// From Kafka 3.9, the only way to Kafka 4 is the migration.
+bool upgrades_with_zookeeper(const AuditFacts& facts) {
+    return is_in_zookeeper_mode(facts) &&
+           (!aims_at_kafka_4(facts) ||
+            document::is_older_minor(oldest_broker_version(facts), "3.9"));
+}
+
+using TopicTest = bool (*)(const VersionStep&, const std::string& key, const std::string& value);
+
+AuditCheck topic_settings_where(TopicTest is_broken) {
+    return [is_broken](const AuditFacts& facts) {
+        const VersionStep step(oldest_broker_version(facts), facts.target);
+        Subjects found;
+        for (const auto& [name, settings] : facts.topics) {
+            for (const auto& key : settings.changed) {
+                if (const std::string value(settings.text(key)); is_broken(step, key, value)) {
+                    found.push_back(fmt::format("{} ({}={})", name, key, value));
+                }
+            }
+        }
+        return found;
+    };
+}
+
+Subjects refused_broker_settings(const AuditFacts& facts) {
+    const VersionStep step(oldest_broker_version(facts), facts.target);
+    Subjects found;
+    for (const auto& [id, settings] : facts.brokers) {
+        for (const auto& key : settings.changed) {
+            const std::string value(settings.text(key));
+            if (const auto advice = value.empty() ? std::nullopt : step.broker_advice(key, value)) {
+                found.push_back(fmt::format("kafka-{} ({}={}: {})", id, key, value, *advice));
+            }
+        }
+    }
+    return found;
+}
+
+std::vector<AuditRule> kafka_4_rules() {
     using enum Severity;
     return {
         {"USES_ZOOKEEPER", warning, "Kafka 4 does not support ZooKeeper.",
@@ -76,6 +119,58 @@ std::vector<AuditRule> upgrade_rules() {
                             broker.is_set("log.message.format.version");
                  }))},
     };
+}
+
+}  // namespace
+
+std::string oldest_broker_version(const AuditFacts& facts) {
+    std::string oldest;
+    for (const auto* const broker : nodes_of(facts.view, Role::kafka)) {
+        if (oldest.empty() ||
+            (!broker->version.empty() && document::is_older_minor(broker->version, oldest))) {
+            oldest = broker->version;
+        }
+    }
+    return oldest.empty() ? facts.target : oldest;
+}
+
+std::vector<AuditRule> upgrade_rules() {
+    using enum Severity;
+    std::vector<AuditRule> rules{
+        {"SEGMENTS_TOO_SMALL", warning,
+         "From Kafka 4.1 on, a broker exits if a topic has segments below 1 MiB.",
+         "Run `ballast topic alter TOPIC --config segment.bytes=1048576`.",
+         topic_settings_where([](auto& step, auto& key, auto& value) {
+             return step.is_fatal_in_topic(key, value);
+         })},
+        {"SETTING_REFUSED", warning,
+         "The new version refuses this value, so the broker exits or drops it.",
+         "Change the value where it is set: in server.properties, or in the dynamic configuration.",
+         refused_broker_settings},
+        {"PROTOCOL_NOT_PINNED", warning,
+         "Unless inter.broker.protocol.version is set, an upgraded broker at once uses a protocol "
+         "that the others do not know.",
+         "Set it to the version that runs, and restart the brokers. Ballast does this by itself "
+         "for the clusters that it runs.",
+         only_if(upgrades_with_zookeeper, brokers_where([](const Settings& broker) {
+                     return !broker.is_set(document::kProtocolKey);
+                 }))},
+        {"MIGRATION_UNFINISHED", warning,
+         "The version must not change during a migration to KRaft.",
+         "Finish the migration, or revert it.", brokers_where([](const Settings& broker) {
+             return broker.text("zookeeper.metadata.migration.enable") == "true";
+         })}};
+    for (auto& rule : kafka_4_rules()) {
+        rule.check = only_if(aims_at_kafka_4, std::move(rule.check));
+        rules.push_back(std::move(rule));
+    }
+    rules.push_back({"REMOVED_TOPIC_SETTINGS", info, "Kafka 4 ignores these settings.",
+                     "Run `ballast topic alter TOPIC --unset KEY` before the upgrade, unless the "
+                     "topic inherits the value from its brokers.",
+                     topic_settings_where([](auto& step, auto& key, auto&) {
+                         return step.removed_from_topics(key).has_value();
+                     })});
+    return rules;
 }
 
 }  // namespace ballast::coordinator

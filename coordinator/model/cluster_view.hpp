@@ -16,6 +16,7 @@
 #include "common/cluster/metadata_from.hpp"
 #include "common/cluster/node_identity.hpp"
 #include "common/cluster/node_state.hpp"
+#include "common/kafka/features.hpp"
 #include "coordinator/model/application.hpp"
 #include "coordinator/model/partition_table.hpp"
 #include "coordinator/model/strays.hpp"
@@ -136,6 +137,9 @@ struct QuorumView {
         std::int32_t id = 0;
         bool follows = false;   // it had all of the leader's log a moment before
         bool has_left = false;  // its node has another disk now, which does not vote
+        // Kafka reports these from 3.9 on.
+        std::string host = {};
+        std::uint16_t port = 0;
     };
     std::vector<Voter> voters;  // ascending by id
     VoterPorts ports = {};
@@ -235,9 +239,13 @@ struct Agentless {
     std::string blind_spot = {};  // why the login may not see every topic; empty if it does
     std::map<std::string, std::string> failed_restarts = {};    // the reasons, by command ID
     std::map<std::string, std::int64_t> running_restarts = {};  // the process IDs, by command ID
-    // Why the restart command could hit another broker, by node name.
+    // Why the restart command could hit another node, by node name.
     std::map<std::string, std::string> ambiguous_restarts = {};
     bool reads_lag = true;
+    // Why the restart of a controller could not be proved, by node name.
+    std::map<std::string, std::string> unwatched_controllers = {};
+    std::string missing_acl = {};  // which one the operations need, and how to grant it
+    std::vector<kafka::FeatureLevel> features = {};  // that the cluster has finalized
 };
 
 struct ClusterView {

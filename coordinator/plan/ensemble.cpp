@@ -63,8 +63,10 @@ Ensemble read_zookeeper(const ClusterView& view) {
 }
 
 bool is_down(const ClusterView& view, const NodeView* node) {
+    // A restart command can end the process at any moment, and the leader notices only later.
     return node != nullptr && is_fresh(view, node->heard) &&
-           (node->incarnation.empty() || node->state == node_state::kFrozen);
+           (node->incarnation.empty() || node->state == node_state::kFrozen ||
+            (view.agentless && !node->ready));
 }
 
 // Brokers that are still with ZooKeeper cannot ask the leader: each controller speaks for itself.
@@ -110,6 +112,8 @@ Ensemble read_controllers(const ClusterView& view) {
                                         name, quorum.failure.empty() ? "" : ": ", quorum.failure),
                  .node = name,
                  .unknown = true});
+        } else if (node != nullptr && has_just_failed(view, *node)) {
+            ensemble.doubts.push_back(not_heard(*node));
         } else {
             ++ensemble.serving;
         }

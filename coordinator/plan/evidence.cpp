@@ -18,7 +18,7 @@ Blocker doubt_of(const ClusterView& view, std::int32_t id, const NodeView* node,
         return doubt;
     }
     doubt.node = node->name;
-    if (!is_fresh(view, node->heard)) {
+    if (!is_fresh(view, node->heard) || has_just_failed(view, *node)) {
         doubt.code = "NODE_SILENT";
         doubt.message = describe_silence(view, *node);
         return doubt;
@@ -50,6 +50,9 @@ bool is_fresh(const ClusterView& view, const std::optional<SteadyTime>& heard) {
     return heard && view.now - *heard <= view.fresh;
 }
 
+bool has_just_failed(const ClusterView& view, const NodeView& node) {
+    return view.agentless && !node.silence.empty();
+}
 bool has_fresh_metadata(const ClusterView& view) {
     return view.kafka.taken && view.now - *view.kafka.taken <= view.metadata_fresh;
 }
@@ -128,6 +131,14 @@ std::vector<Blocker> missing_facts(const ClusterView& view) {
                                         kafka.why_reassignments_unknown),
                  .unknown = true}};
     }
+    // A plan would leave out a controller that is about to become a member.
+    for (const auto& voter : kafka.quorum.voters) {
+        if (view.agentless && std::ranges::count(view.nodes, voter.id, &NodeView::id) == 0) {
+            return {{.code = "NODE_SILENT",
+                     .message = fmt::format("controller {} has not been polled yet", voter.id),
+                     .unknown = true}};
+        }
+    }
     return {};
 }
 
@@ -169,7 +180,7 @@ bool lacks_listener(const KafkaView& kafka, std::int32_t id) {
 
 std::string not_checked(const Agentless& cluster) {
     return fmt::format(
-        "whether a broker would start again, its heap, CPU and traffic, hung or slow disks, the "
+        "whether a node would start again, its heap, CPU and traffic, hung or slow disks, the "
         "log cleaner, dead threads, failed fetchers, connection and file limits, GC pauses, errors "
         "in its log, {}{}and followers that stalled within replica.lag.time.max.ms",
         cluster.reads_lag ? "" : "failed coordinators, late transactions, ",

@@ -13,6 +13,8 @@ namespace ballast::coordinator {
 
 // What an agent or a ZooKeeper server said then still counts.
 bool is_fresh(const ClusterView& view, const std::optional<SteadyTime>& heard);
+// Without an agent, it is the JVM itself that did not answer the last poll.
+bool has_just_failed(const ClusterView& view, const NodeView& node);
 bool has_fresh_metadata(const ClusterView& view);
 const NodeView* find_node(const ClusterView& view, std::string_view name);
 const NodeView* find_broker(const ClusterView& view, std::int32_t id);

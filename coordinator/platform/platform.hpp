@@ -25,6 +25,8 @@
 
 namespace ballast::coordinator {
 
+class DirectCluster;
+
 // Who started an operation that the declared topics asked for.
 inline constexpr const char* kByDeclarations = "declarations";
 // The code of the notice about declarations that are still to be applied.
@@ -101,6 +103,8 @@ class Platform {
         std::shared_ptr<const Agentless> state;
         agent_api::Agents watchers;  // for the event loop
         agent_api::Agents relays;    // for other threads; they only pass on Kafka requests
+        std::shared_ptr<DirectCluster> cluster;
+        std::optional<http::Endpoint> metrics;  // It replaces the usual address of the metrics.
     };
     virtual std::optional<StandIns> stand_ins() { return std::nullopt; }
     // Reads again what a local command may just have changed, before a plan is made.

@@ -68,7 +68,7 @@ class Reconciler {
             return std::string();
         }));
         CO_TRY(auto observed, std::move(instances));
-        CO_TRY(auto document, co_await parts_.document());
+        CO_TRY(auto document, co_await document_for_stages(parts_));
         co_return PlatformState{std::move(document), std::move(observed)};
     }
 

@@ -29,6 +29,7 @@ packages_for() {
     schemathesis | python-clients) say python3-venv ;;
     faketime | haproxy | jq | kcat | nftables | debootstrap | qemu-user-static | skopeo) say "$1" ;;
     ansible) say ansible-core ;;
+    ssh) ! is_root || say openssh-client openssh-server ;;
     systemd) ! is_root || say systemd-container ;;
     slow-links) ! is_root || say vde-switch vde-wirefilter ;;
     kubernetes)

@@ -51,6 +51,65 @@ groups:
         annotations:
           summary: The request handlers of {{ $labels.instance }} are idle {{ $value | humanizePercentage }} of the time
           description: Below 30% idle time, requests start to queue. Check the disks and the client load.
+  # Only the coordinator exports metrics of an attached cluster. These rules stand in for those above.
+  - name: attached
+    rules:
+      - alert: KafkaOfflinePartitions
+        expr: ballast_cluster_partitions{state="offline"} > 0 and on (job, instance) ballast_cluster_attached
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} partitions have no leader"
+          description: These partitions cannot be read or written. Run `ballast health` to see them, and the brokers that are down.
+      - alert: KafkaUnderMinIsr
+        expr: ballast_cluster_partitions{state="under_min_isr"} > 0 and on (job, instance) ballast_cluster_attached
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} partitions are below min.insync.replicas"
+          description: Writes with acks=all fail. Start the brokers that are down and wait until their replicas are in sync.
+      - alert: KafkaUnderReplicated
+        expr: ballast_cluster_partitions{state="under_replicated"} > 0 and on (job, instance) ballast_cluster_attached
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} partitions are under-replicated"
+          description: A broker is down, catching up or too slow. Run `ballast top` to see which one.
+      - alert: KafkaControllers
+        expr: ballast_cluster_active_controllers == 0
+        for: 3m
+        labels: {severity: critical}
+        annotations:
+          summary: No active controller is known
+          description: Without one, no partition leader can be elected. Run `ballast health`, and check the KRaft controllers or ZooKeeper.
+      - alert: KafkaOfflineLogDirectory
+        expr: ballast_cluster_findings{code="LOG_DIR_OFFLINE"} > 0 and on (job, instance) ballast_cluster_attached
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: A broker has taken a log directory offline
+          description: The broker keeps serving from its other log directories. Run `ballast health` to see which broker it is.
+      - alert: KafkaNodeDown
+        expr: sum by (job, instance) (ballast_cluster_findings{code=~"NODE_NOT_READY|NODE_SILENT"}) > 0 and on (job, instance) ballast_cluster_attached
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} brokers or controllers are not serving"
+          description: Run `ballast status` to see which ones. A restart by an operation does not count.
+      - alert: BallastDiskNearlyFull
+        expr: ballast_broker_disk_free_ratio < 0.05
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: A disk of {{ $labels.node }} has {{ $value | humanizePercentage }} left
+          description: A broker halts when its log directory is full. Free disk space or reduce retention.
+      - alert: BallastCoordinatorDown
+        expr: up == 0 and on (job, instance) last_over_time(ballast_cluster_attached[7d])
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: Prometheus cannot scrape the coordinator {{ $labels.instance }}
+          description: No other alert about its cluster can fire. Start its service, or run `ballast attach NAME`.
   - name: findings
     rules:
       - alert: KafkaDiskHungOrSlow
@@ -251,12 +310,12 @@ groups:
           summary: The newest scheduled backup of {{ $labels.instance }} is too old or cannot be restored
           description: If the coordinator's host is lost now, the CA key or credentials can be lost with it. Run `ballast health` to see the cause.
       - alert: BallastAgentDown
-        expr: up{job=~"ballast.*"} == 0
+        expr: up{job=~"ballast.*"} == 0 unless on (job, instance) last_over_time(ballast_cluster_attached[7d])
         for: 2m
         labels: {severity: warning}
         annotations:
           summary: Prometheus cannot scrape {{ $labels.instance }}
-          description: The agent or its host is down. If only the agent is down, the JVM may still be serving.
+          description: The agent, the coordinator or their host is down. If only the agent is down, the JVM may still be serving.
       - alert: BallastCollectionFails
         expr: jmx_scrape_error > 0
         for: 5m
@@ -271,6 +330,13 @@ groups:
         annotations:
           summary: The cluster is UNSAFE
           description: Data cannot be written or read, or the next failure may lose data. Run `ballast health` to see all reasons.
+      - alert: BallastClusterUnknown
+        expr: ballast_cluster_verdict{verdict="UNKNOWN"} == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: The coordinator cannot judge the cluster
+          description: The brokers or the quorum may be down, or the coordinator cannot reach them. Run `ballast health` to see what it cannot read.
       - alert: BallastOperationHalted
         expr: ballast_operations{state="HALTED"} > 0
         for: 1m

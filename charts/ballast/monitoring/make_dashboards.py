@@ -12,21 +12,33 @@ DATASOURCE = {"type": "prometheus", "uid": "${datasource}"}
 JOB = 'job=~"$job"'
 NODE = JOB + ',instance=~"$instance"'
 
+
+def attached(series: str) -> str:
+    """An attached cluster has only the coordinator's metrics, which stand in for Kafka's."""
+    return f" or sum({series} and on (job, instance) ballast_cluster_attached)"
+
+
+def partitions(state: str) -> str:
+    return attached(f'ballast_cluster_partitions{{{JOB},state="{state}"}}')
+
+
+SERVING = attached(f'ballast_cluster_nodes{{{JOB},role="kafka",state="SERVING"}}')
+
 # A panel: title, unit, what it shows as {legend: expression}, and for a single figure its limits
 # {from: colour}.
 CLUSTER = [
     ("Overview", [
-        ("Brokers", "none", {"": f"sum(kafka_server_replicamanager_leadercount{{{JOB}}} >= bool 0)"}, {0: "text"}),
+        ("Brokers", "none", {"": f"sum(kafka_server_replicamanager_leadercount{{{JOB}}} >= bool 0)" + SERVING}, {0: "text"}),
         ("Active controllers", "none",
-         {"": f"sum(kafka_controller_kafkacontroller_activecontrollercount{{{JOB}}})"}, {0: "red", 1: "green", 2: "red"}),
+         {"": f"sum(kafka_controller_kafkacontroller_activecontrollercount{{{JOB}}})" + attached(f"ballast_cluster_active_controllers{{{JOB}}}")}, {0: "red", 1: "green", 2: "red"}),
         ("Offline partitions", "none",
-         {"": f"sum(kafka_controller_kafkacontroller_offlinepartitionscount{{{JOB}}})"}, {0: "green", 1: "red"}),
+         {"": f"sum(kafka_controller_kafkacontroller_offlinepartitionscount{{{JOB}}})" + partitions("offline")}, {0: "green", 1: "red"}),
         ("Under min ISR", "none",
-         {"": f"sum(kafka_server_replicamanager_underminisrpartitioncount{{{JOB}}})"}, {0: "green", 1: "red"}),
+         {"": f"sum(kafka_server_replicamanager_underminisrpartitioncount{{{JOB}}})" + partitions("under_min_isr")}, {0: "green", 1: "red"}),
         ("At min ISR", "none",
-         {"": f"sum(kafka_server_replicamanager_atminisrpartitioncount{{{JOB}}})"}, {0: "green", 1: "orange"}),
+         {"": f"sum(kafka_server_replicamanager_atminisrpartitioncount{{{JOB}}})" + partitions("at_min_isr")}, {0: "green", 1: "orange"}),
         ("Under-replicated", "none",
-         {"": f"sum(kafka_server_replicamanager_underreplicatedpartitions{{{JOB}}})"}, {0: "green", 1: "orange"}),
+         {"": f"sum(kafka_server_replicamanager_underreplicatedpartitions{{{JOB}}})" + partitions("under_replicated")}, {0: "green", 1: "orange"}),
     ]),
     ("Load", [
         ("Bytes in", "Bps", {"{{instance}}": f"sum by (instance) (rate(kafka_server_brokertopicmetrics_bytesin_total{{{JOB},topic=\"\"}}[$__rate_interval]))"}),
@@ -37,8 +49,8 @@ CLUSTER = [
             "fetch": f"sum(rate(kafka_server_brokertopicmetrics_failedfetchrequests_total{{{JOB},topic=\"\"}}[$__rate_interval]))"}),
     ]),
     ("Replication", [
-        ("Leaders", "none", {"{{instance}}": f"kafka_server_replicamanager_leadercount{{{JOB}}}"}),
-        ("Replicas", "none", {"{{instance}}": f"kafka_server_replicamanager_partitioncount{{{JOB}}}"}),
+        ("Leaders", "none", {"{{instance}}": f"kafka_server_replicamanager_leadercount{{{JOB}}}", "{{node}}": f"ballast_broker_leaders{{{JOB}}}"}),
+        ("Replicas", "none", {"{{instance}}": f"kafka_server_replicamanager_partitioncount{{{JOB}}}", "{{node}}": f"ballast_broker_replicas{{{JOB}}}"}),
         ("ISR shrinks and expansions", "ops", {
             "shrinks": f"sum(rate(kafka_server_replicamanager_isrshrinks_total{{{JOB}}}[$__rate_interval]))",
             "expansions": f"sum(rate(kafka_server_replicamanager_isrexpands_total{{{JOB}}}[$__rate_interval]))"}),
@@ -133,7 +145,7 @@ COORDINATOR = [
         ("Nodes", "none", {"{{role}} {{state}}": f"ballast_cluster_nodes{{{JOB}}}"}),
         ("Unhealthy partitions", "none", {"{{state}}": f"ballast_cluster_partitions{{{JOB},state!=\"all\"}}"}),
         ("Age of the cluster state", "s", {"": f"ballast_coordinator_view_age_seconds{{{JOB}}}"}),
-        ("Time since each agent was last seen", "s", {"{{node}}": f"ballast_coordinator_heard_seconds{{{JOB}}}"}),
+        ("Time since each node was last seen", "s", {"{{node}}": f"ballast_coordinator_heard_seconds{{{JOB}}}"}),
     ]),
     ("Rolling operations", [
         ("Unfinished operations by state", "none", {"{{state}}": f"ballast_operations{{{JOB},state!~\"DONE|CANCELLED\"}}"}),
@@ -161,7 +173,7 @@ CONSUMERS = [
     ]),
 ]
 DASHBOARDS = {
-    "cluster": ("Kafka cluster", CLUSTER, "kafka_server_replicamanager_leadercount"),
+    "cluster": ("Kafka cluster", CLUSTER, '{__name__=~"kafka_server_replicamanager_leadercount|ballast_cluster_attached"}'),
     "broker": ("Kafka broker", BROKER, "kafka_server_replicamanager_leadercount"),
     "zookeeper": ("ZooKeeper", ZOOKEEPER, "zookeeper_numaliveconnections"),
     "controllers": ("Kafka controllers", CONTROLLERS, "kafka_server_raftmetrics_current_epoch"),

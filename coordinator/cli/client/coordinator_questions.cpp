@@ -28,9 +28,6 @@ Result<Json::Value> ask(const ClusterChoice& choice, http::ClientRequest request
 void print(const Json::Value& answer, OutputFormat format, Page page, Terminal& terminal) {
     terminal.write(is_structured(format) ? structured_text(answer, format)
                                          : terminal.suggested(page(answer, terminal)));
-    if (!is_structured(format) && answer.isObject() && answer["not_checked"].isString()) {
-        terminal.write("\nnot checked: " + answer["not_checked"].asString() + "\n");
-    }
 }
 
 int print_or_report(const Result<Json::Value>& answer, OutputFormat format, Page page,

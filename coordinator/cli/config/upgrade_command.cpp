@@ -6,11 +6,13 @@
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/config/apply_command.hpp"
 #include "coordinator/cli/config/feature_command.hpp"
+#include "coordinator/cli/existing/attached_upgrade.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/operations/operation_exit_codes.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/state/cluster_index.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -48,7 +50,19 @@ int apply_upgrade_step(const std::string& assignment, const Reader& read,
     return code;
 }
 
-int run_upgrade(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+bool is_attached_choice(const ClusterChoice& choice) {
+    const auto folder = find_cluster(choice.name, choice.dir);
+    return folder && is_attached(*folder);
+}
+
+Result<int> run_upgrade(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    if (is_attached_choice(choice)) {
+        return upgrade_attached(read, choice, terminal);
+    }
+    if (read.flag("restart-command") || read.flag("role")) {
+        return fail(ErrorKind::invalid,
+                    "--restart-command and --role are only for attached clusters");
+    }
     return apply_upgrade_step("kafka.version=" + read.text("to").value_or(""), read, choice,
                               terminal);
 }
@@ -61,6 +75,9 @@ Result<int> run_upgrade_finalize(const Reader& read, const ClusterChoice& choice
                                   .yes = read.flag("yes"),
                                   .waiting = read_waiting(read).by_default()};
     start_operation_result(options.dry_run, terminal);
+    if (is_attached_choice(choice)) {
+        return finalize_features(options, choice, terminal);
+    }
     TRY(const auto present, document_in_force(choice));
     if (!has_zookeeper(present)) {
         return finalize_features(options, choice, terminal);
@@ -82,6 +99,12 @@ Result<int> run_upgrade_finalize(const Reader& read, const ClusterChoice& choice
 Result<int> run_upgrade_revert(const Reader& read, const ClusterChoice& choice,
                                Terminal& terminal) {
     start_operation_result(read.flag("dry-run"), terminal);
+    if (is_attached_choice(choice)) {
+        return fail(ErrorKind::refused,
+                    "Ballast does not know the earlier version of an attached cluster; name it "
+                    "with `ballast upgrade --to VERSION`",
+                    "NEEDS_AGENTS");
+    }
     TRY(const auto coordinator, coordinator_of(choice));
     TRY(const auto version, version_before(coordinator));
     return apply_upgrade_step("kafka.version=" + version, read, choice, terminal);
@@ -110,16 +133,26 @@ CommandSpec upgrade_spec() {
                     .value = value(ValueKind::text, "VERSION"),
                     .help = "The new Kafka version, which must already be installed on every host",
                     .required = true});
+    options.push_back(
+        {.name = "restart-command",
+         .value = value(ValueKind::text, "COMMAND"),
+         .help = "For an attached cluster, the command that switches the node with {host}, {port}, "
+                 "{id} and {role} to {version} and restarts it (default: that of `ballast roll`)"});
+    options.push_back({.name = "role",
+                       .value = choice("ROLE", {"kafka", "controller", "all"}),
+                       .help = "For an attached cluster, upgrade only the nodes with this role"});
     return {
         .path = "upgrade",
-        .run = run_upgrade,
+        .run = reporting<run_upgrade>,
         .summary = "Perform a rolling upgrade of Kafka",
         .text =
             "This is the same as `ballast apply --set kafka.version=VERSION`. One broker restarts "
             "first, and the other nodes follow as in `ballast roll`. The metadata.version (with "
             "ZooKeeper, the inter-broker protocol version) stays unchanged, so you can downgrade "
             "with `ballast upgrade revert` or `ballast operations rollback` until you run `ballast "
-            "upgrade finalize`. --dry-run also checks that the version is installed.",
+            "upgrade finalize`. --dry-run also checks that the version is installed.\nIn an "
+            "attached cluster, your own command switches each node, and Ballast confirms its new "
+            "minor version. The same `ballast upgrade` resumes an upgrade that has halted.",
         .options = std::move(options),
         .operation = kUpgradeOperation,
         .examples = {{"ballast upgrade --to 3.9.2 --wait", "Upgrade and follow the progress"}},
@@ -142,8 +175,9 @@ CommandSpec upgrade_finalize_spec() {
             "without a restart. With ZooKeeper, raises the inter-broker protocol version, which "
             "takes another rolling restart of the brokers. You cannot downgrade Kafka afterwards. "
             "The command asks first; without a terminal, it needs --yes. In KRaft mode, it waits "
-            "unless you add "
-            "--no-wait.",
+            "unless you add --no-wait.\nIn an attached cluster, all nodes must serve, be in sync "
+            "and run the same version. With ZooKeeper, the command prints the step that is left to "
+            "you, and exits with 4.",
         .options = std::move(options),
         .operation = kUpgradeOperation,
         .confirms = kDoNotAsk,

@@ -4,15 +4,19 @@
 #include <sys/stat.h>
 #include <unistd.h>
 #include "common/base/core_dumps.hpp"
+#include "common/base/json_array.hpp"
 #include "common/net/address.hpp"
 #include "common/net/listener.hpp"
 #include "common/net/run_here.hpp"
 #include "coordinator/admin/tokens/named_tokens.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
+#include "coordinator/cli/existing/attached_service.hpp"
 #include "coordinator/cli/existing/connection_options.hpp"
 #include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
+#include "coordinator/cli/operations/roll_parts.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/cli/status/pages.hpp"
 #include "coordinator/host/client/coordinator_client.hpp"
 #include "coordinator/host/client/interrupt_wait.hpp"
 #include "coordinator/platform/attached/attachment.hpp"
@@ -28,25 +32,6 @@ namespace ballast::cli {
 namespace {
 
 constexpr std::chrono::seconds kAttachLimit{10};
-
-Result<void> stop_attached_coordinator(const ClusterFolder& folder) {
-    SystemProcesses processes;
-    const SystemClock clock;
-    return stop_init(folder.coordinator(), "the coordinator", processes, clock,
-                     clock.steady() + kAttachLimit);
-}
-
-Result<void> start_attached_coordinator(const ClusterFolder& folder, const ClusterRecord& record) {
-    SystemProcesses processes;
-    const SystemClock clock;
-    TRY_VOID(start_coordinator(folder, program_folder(), processes));
-    const auto up = run_here(
-        await_coordinator(coordinator_address(record.block), clock, clock.steady() + kAttachLimit));
-    return up ? up
-              : std::unexpected(
-                    in_context(up.error(), "the coordinator did not start (see " +
-                                               folder.coordinator().init_log().string() + ")"));
-}
 
 Result<ClusterFolder> folder_to_attach(const std::string& name, const ClusterChoice& choice,
                                        const ClusterIndex& index) {
@@ -80,6 +65,15 @@ Result<coordinator::Attachment> wanted_attachment(const Reader& read, const Clus
         connection.properties = read.text("command-config").value_or("");
         connection.directory = canonical_folder(".");
     }
+    for (auto [option, stored] : {std::pair("controllers", &connection.controllers),
+                                  std::pair("metrics-address", &attachment.metrics_address)}) {
+        if (const auto given = read.text(option)) {
+            *stored = *given == "none" ? "" : *given;
+        }
+    }
+    if (!attachment.metrics_address.empty()) {
+        TRY_VOID(kafka::parse_endpoint(attachment.metrics_address, AgentPorts().metrics));
+    }
     connection.allows_changes =
         !read.flag("read-only") && (connection.allows_changes || read.flag("allow-changes"));
     if (const auto command = read.text("restart-command")) {
@@ -112,10 +106,8 @@ Result<ClusterFolder> attach(const Reader& read, const ClusterChoice& choice) {
     TRY(auto folder, folder_to_attach(name, choice, index));
     TRY(auto attachment, wanted_attachment(read, folder));
     TRY(const auto cluster, coordinator::DirectCluster::open(attachment.connection));
-    const auto members = read_nodes(folder).value_or(std::vector<NodeIdentity>());
-    for (const auto& node : members) {
-        cluster->remember({.id = node.id, .host = node.address, .port = node.ports.control});
-    }
+    coordinator::remember_members(read_nodes(folder).value_or(std::vector<NodeIdentity>()),
+                                  *cluster);
     TRY_VOID(run_here(cluster->bootstrap(kAttachLimit)));
     attachment.connection.cluster_id = cluster->cluster_id();
     const auto foreground = read.text("foreground");
@@ -123,13 +115,14 @@ Result<ClusterFolder> attach(const Reader& read, const ClusterChoice& choice) {
     TRY_VOID(make_folders(folder.root, kPrivateFolder));
     TRY_VOID(coordinator::write_attachment(folder, attachment));
     TRY(const auto lock, FileLock::wait(folder.lock()));
+    const bool is_service = runs_as_service(folder);
     TRY_VOID(stop_attached_coordinator(folder));
     TRY(const auto record, record_attached(name, folder, !foreground));
     TRY_VOID(write_coordinator(folder, name, foreground.value_or(coordinator_address(record.block)),
                                coordinator::attached_members(*cluster)));
     TRY_VOID(index.add({name, folder.root}));
     if (!foreground) {
-        TRY_VOID(start_attached_coordinator(folder, record));
+        TRY_VOID(start_attached_coordinator(folder, record, is_service));
         return folder;
     }
     TRY(const auto program, sibling_program("ballast-coordinator"));
@@ -140,19 +133,30 @@ Result<ClusterFolder> attach(const Reader& read, const ClusterChoice& choice) {
     return std::unexpected(system_error("cannot run " + program.string(), errno));
 }
 
+// These would refuse every roll, however healthy the cluster is.
+void warn_of_obstacles(const ClusterFolder& folder, Terminal& terminal) {
+    const auto plan = ask_roll_plan(json_object({{"kind", "roll"}}), {.dir = folder.root})
+                          .value_or(Json::Value());
+    std::set<std::string> codes{"ACL_MISSING", "CONTROLLER_UNREACHABLE", kAmbiguousCommand};
+    for (const auto& blocker : plan["refused"]) {
+        if (codes.erase(blocker["code"].asString()) > 0) {
+            terminal.write_error("warning: " + text_member(blocker, "message") + "\n");
+        }
+    }
+}
 Result<int> run_attach(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     forbid_core_dumps();
     TRY(const auto folder, attach(read, choice));
     TRY(const auto attachment, coordinator::read_attachment(folder));
     InterruptWait interrupts;
+    Json::Value health;
     std::string verdict = "UNKNOWN";
     for (int tries = 0;
          tries < 20 && verdict == "UNKNOWN" && !interrupts.wait(std::chrono::milliseconds{250});
          ++tries) {
-        verdict = ask({.dir = folder.root}, {.target = "/v1/health?catch_up=true"})
-                      .value_or(Json::Value())
-                      .get("verdict", verdict)
-                      .asString();
+        health = ask({.dir = folder.root}, {.target = "/v1/health?catch_up=true"})
+                     .value_or(Json::Value());
+        verdict = health.get("verdict", verdict).asString();
     }
     const auto& connection = attachment.connection;
     terminal.result()["cluster_id"] = connection.cluster_id;
@@ -162,6 +166,10 @@ Result<int> run_attach(const Reader& read, const ClusterChoice& choice, Terminal
         fmt::format("{0} is attached {1}, and its health is {2}\nnext: ballast health --name {0}\n",
                     read.argument(),
                     connection.allows_changes ? "with changes allowed" : "read-only", verdict));
+    if (connection.allows_changes) {
+        warn_of_obstacles(folder, terminal);
+    }
+    terminal.write(not_checked_lines(health));
     return kExitDone;
 }
 
@@ -202,6 +210,12 @@ Result<void> detach(const ClusterChoice& choice, bool is_forced) {
             choice.name +
                 " is not an attached cluster; `ballast down` stops a cluster that Ballast runs");
     }
+    if (runs_as_service(folder)) {
+        return fail(ErrorKind::refused,
+                    fmt::format("systemd runs this coordinator; run `sudo systemctl disable --now "
+                                "ballast-{}` first, and delete that unit",
+                                choice.name));
+    }
     if (const auto active = active_operation(choice).value_or(""); !active.empty() && !is_forced) {
         return not_finished(active);
     }
@@ -210,7 +224,7 @@ Result<void> detach(const ClusterChoice& choice, bool is_forced) {
     TRY_VOID(stop_attached_coordinator(folder));
     if (auto cleaned = clean_up_cluster(folder); !cleaned && !is_forced) {
         if (record.block != 0) {
-            (void)start_attached_coordinator(folder, record);
+            (void)start_attached_coordinator(folder, record, false);
         }
         return cleaned;
     }
@@ -251,12 +265,16 @@ std::vector<CommandSpec> attach_rows() {
          .text = "Starts a coordinator on this host that connects to the brokers as a client. "
                  "Nothing is installed on them. These commands then work: health, status, top, "
                  "may-stop, plan, topic, group, acl, quota, export, events, token and dashboard. "
-                 "With --allow-changes, so do rebalance, roll and node drain.\nRun the command "
-                 "again to change options, to reload the client properties, or after a reboot. "
-                 "Options that you omit stay as they are.",
+                 "With --allow-changes, so do rebalance, roll, upgrade and node drain.\nRun the "
+                 "command "
+                 "again to change options or to reload the client properties. After a reboot that "
+                 "is needed too, unless you have installed `ballast coordinator unit`. "
+                 "Options that you omit stay as they are, and the value none resets --controllers "
+                 "and --metrics-address.",
          .arguments = {name},
          .options = {bootstrap_option(),
                      client_config_option(),
+                     controllers_option(),
                      {.name = "allow-changes",
                       .value = flag(),
                       .help = "Permit commands that change the cluster"},
@@ -266,6 +284,10 @@ std::vector<CommandSpec> attach_rows() {
                       .value = choice("on|off", {"on", "off"}),
                       .help = "Whether the coordinator keeps reading the lag of all consumer "
                               "groups (default: on)"},
+                     {.name = "metrics-address",
+                      .value = value(ValueKind::text, "HOST:PORT"),
+                      .help = "Serve the metrics there, without a login (default: port 9404 of the "
+                              "coordinator's loopback address)"},
                      {.name = "foreground",
                       .value = value(ValueKind::text, "ADDRESS"),
                       .help = "Become the coordinator, as in a container, and serve its metrics on "

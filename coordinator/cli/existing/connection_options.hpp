@@ -19,4 +19,12 @@ inline OptionSpec client_config_option() {
             .help = "Client properties for TLS and SASL, in Java or librdkafka style"};
 }
 
+inline OptionSpec controllers_option() {
+    return {.name = "controllers",
+            .value = value(ValueKind::text, "ID@HOST:PORT"),
+            .help =
+                "Addresses of dedicated controllers, as in controller.quorum.voters (default: "
+                "those that Kafka reports from 3.9 on)"};
+}
+
 }  // namespace ballast::cli

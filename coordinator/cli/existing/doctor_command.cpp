@@ -49,11 +49,60 @@ std::string finding_lines(const Json::Value& findings, const Terminal& terminal)
     return out;
 }
 
+// What could not be read is never shown as 0.
+std::string counted_if(const Json::Value& is_complete, Json::ArrayIndex count, const char* noun) {
+    return is_complete.asBool() ? counted(count, noun)
+           : count == 0         ? fmt::format("an unknown number of {}s", noun)
+                                : "at least " + counted(count, noun);
+}
+Cell may_stop_cell(const Json::Value& node) {
+    const auto& blockers = node["blockers"];
+    return {node["may_stop"].asString() +
+                (blockers.empty() ? "" : " (" + blockers[0]["code"].asString() + ")"),
+            blockers.empty() ? Colour::green : Colour::red};
+}
+
+Cell known_cell(const Json::Value& value) {
+    return {value.asString().empty() ? "unknown" : value.asString()};
+}
+
+std::string controller_table(const Json::Value& report, const Terminal& terminal) {
+    Table table({{"CONTROLLER"}, {"HOST"}, {"STATE"}, {"VERSION"}, {"ROLE"}, {"MAY-STOP"}});
+    for (const auto& node : report["controllers"]) {
+        table.add({{node["name"].asString()},
+                   known_cell(node["host"]),
+                   {node["state"].asString()},
+                   known_cell(node["version"]),
+                   {node["is_leader"].asBool() ? "leader" : ""},
+                   may_stop_cell(node)});
+    }
+    return report["controllers"].empty() ? "" : "\n" + table.render(terminal);
+}
+
+std::string upgrade_summary(const Json::Value& report) {
+    const auto target = text_member(report, "upgrade_target");
+    const auto runs_target = [&](const Json::Value& node) { return node["version"] == target; };
+    if (std::ranges::all_of(report["brokers"], runs_target)) {
+        const auto level = kafka::level_of(kafka::release_levels(target), kafka::kMetadataVersion);
+        return fmt::format("the brokers run Kafka {}, and the upgrade {}", target,
+                           report["features"]["metadata.version"].asInt() >= level
+                               ? "is finalized"
+                               : "is not finalized yet (`ballast upgrade finalize`)");
+    }
+    const auto blockers =
+        std::ranges::count_if(report["upgrade_blockers"],
+                              [](const Json::Value& rule) { return rule["severity"] != "info"; });
+    return fmt::format("{} for Kafka {}; Kafka 4 also needs Java 17 and clients from 2.1 on",
+                       counted_if(report["complete"]["settings"],
+                                  static_cast<Json::ArrayIndex>(blockers), "blocker"),
+                       target);
+}
 std::string broker_table(const Json::Value& report, const Terminal& terminal) {
     Table table({{"BROKER"},
                  {"HOST"},
                  {"RACK"},
                  {"STATE"},
+                 {"VERSION"},
                  {"REPLICAS", true},
                  {"LEADERS", true},
                  {"DATA", true},
@@ -62,19 +111,13 @@ std::string broker_table(const Json::Value& report, const Terminal& terminal) {
     for (const auto& broker : report["brokers"]) {
         const auto cell = [](const std::string& text) { return Cell{text.empty() ? "-" : text}; };
         const auto member = [&](const char* name) { return cell(broker[name].asString()); };
-        const auto& blockers = broker["blockers"];
+
         table.add(
-            {member("name"),
-             member("host"),
-             member("rack"),
-             member("state"),
-             member("replicas"),
-             cell(broker["leaders"].isNull() ? "unknown" : broker["leaders"].asString()),
+            {member("name"), member("host"), member("rack"), member("state"),
+             known_cell(broker["version"]), member("replicas"), known_cell(broker["leaders"]),
              cell(broker["bytes"].isNull() ? "unknown" : rounded_size(broker["bytes"].asInt64())),
              cell(report["certificates"][broker["name"].asString()].asString().substr(0, 10)),
-             {broker["may_stop"].asString() +
-                  (blockers.empty() ? "" : " (" + blockers[0]["code"].asString() + ")"),
-              blockers.empty() ? Colour::green : Colour::red}});
+             may_stop_cell(broker)});
     }
     return table.render(terminal);
 }
@@ -84,13 +127,6 @@ std::string audited_lag(const Json::Value& group) {
         return group["lag"].isNull() ? "-" : group["lag"].asString();
     }
     return group["lag"].isNull() ? "unknown" : group["lag"].asString() + "+";
-}
-
-// What could not be read is never shown as 0.
-std::string counted_if(const Json::Value& is_complete, Json::ArrayIndex count, const char* noun) {
-    return is_complete.asBool() ? counted(count, noun)
-           : count == 0         ? fmt::format("an unknown number of {}s", noun)
-                                : "at least " + counted(count, noun);
 }
 
 // The verdict covers the partitions and the quorum, so the audit can know of worse.
@@ -126,7 +162,9 @@ std::string doctor_page(const Json::Value& report, const Terminal& terminal) {
         text_member(report, "quorum"), counted(report["brokers"].size(), "broker"),
         counted_if(complete["topics"], report["topics"].asUInt(), "topic"),
         counted_if(complete["topics"], report["partitions"].asUInt(), "partition"),
-        broker_table(report, terminal), health_summary(report));
+        broker_table(report, terminal) + controller_table(report, terminal) +
+            (report["features"].empty() ? "" : "\n" + features_line(report)),
+        health_summary(report));
     for (const auto& finding : report["health"]["findings"]) {
         out += fmt::format(
             "  {}: {}\n",
@@ -157,11 +195,9 @@ std::string doctor_page(const Json::Value& report, const Terminal& terminal) {
         counted_if(complete["groups"], report["groups"].size(), "group"),
         report["groups"].size() > kShownEntries ? ", of which these are furthest behind" : "",
         lag_table(report["groups"], terminal));
-    return out +
-           fmt::format(
-               "\nKRaft and Kafka 4: {}; Kafka 4 also needs Java 17 and clients from 2.1 on\n{}",
-               counted_if(complete["settings"], report["upgrade_blockers"].size(), "blocker"),
-               finding_lines(report["upgrade_blockers"], terminal));
+    return out + fmt::format("\nKRaft and Kafka 4: {}\n{}{}", upgrade_summary(report),
+                             finding_lines(report["upgrade_blockers"], terminal),
+                             not_checked_lines(report));
 }
 
 int doctor_exit_code(const Json::Value& report, const std::string& fail_on) {
@@ -187,7 +223,8 @@ Result<coordinator::DirectCluster::Options> doctor_connection(const Reader& read
                                                               Terminal& terminal) {
     coordinator::DirectCluster::Options options{
         .bootstrap = read.text("bootstrap-server").value_or(""),
-        .properties = read.text("command-config").value_or("")};
+        .properties = read.text("command-config").value_or(""),
+        .controllers = read.text("controllers").value_or("")};
     if (!options.bootstrap.empty() || !options.properties.empty()) {
         return options;
     }
@@ -200,6 +237,8 @@ Result<coordinator::DirectCluster::Options> doctor_connection(const Reader& read
     if (folder && is_attached(*folder)) {
         TRY(auto attachment, coordinator::read_attachment(*folder));
         attachment.connection.allows_changes = false;
+        attachment.connection.controllers =
+            read.text("controllers").value_or(attachment.connection.controllers);
         return attachment.connection;
     }
     TRY(const auto chosen, find_nodes_for_client(choice));
@@ -256,7 +295,8 @@ std::vector<CommandSpec> doctor_rows() {
         {.path = "doctor",
          .run = run_doctor,
          .summary = "Examine any Kafka cluster without changing it",
-         .text = "Reports health, which brokers may stop, a plan for a rolling restart, balance, "
+         .text = "Reports versions, health, which nodes may stop, a plan for a rolling restart, "
+                 "balance, "
                  "consumer lag, certificate expiry, risky settings, and what blocks a move to "
                  "KRaft or Kafka 4. It works with Kafka 2.8 and later, and needs no agents, no "
                  "coordinator and no Java. Without an address or a file, it examines the current "
@@ -265,6 +305,7 @@ std::vector<CommandSpec> doctor_rows() {
                  "DescribeConfigs on the cluster and on all topics, and Describe on all groups.",
          .options = {bootstrap_option(),
                      client_config_option(),
+                     controllers_option(),
                      {.name = "fail-on",
                       .value = choice("SEVERITY", {"info", "warning", "critical"}),
                       .fallback = "warning",

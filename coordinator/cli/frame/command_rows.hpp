@@ -48,6 +48,7 @@ std::vector<CommandSpec> replace_replica_rows();
 std::vector<CommandSpec> node_drain_rows();
 std::vector<CommandSpec> doctor_rows();
 std::vector<CommandSpec> attach_rows();
+std::vector<CommandSpec> attached_service_rows();
 std::vector<CommandSpec> node_rows();
 std::vector<CommandSpec> machine_rows();
 std::vector<CommandSpec> host_rows();
@@ -128,6 +129,7 @@ inline constexpr std::array kCommandRows{up_rows,
                                          kafka_rows,
                                          doctor_rows,
                                          attach_rows,
+                                         attached_service_rows,
                                          help_rows,
                                          version_rows};
 

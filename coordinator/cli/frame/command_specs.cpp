@@ -111,9 +111,8 @@ OptionSpec restart_command() {
     return {.name = "restart-command",
             .value = value(ValueKind::text, "COMMAND"),
             .help =
-                "For an attached cluster, the command that restarts the broker {host}, {port} or "
-                "{id}; it "
-                "is stored for later rolls"};
+                "For an attached cluster, the command that restarts the node with {host}, {port}, "
+                "{id} and {role}; it is stored for later rolls"};
 }
 
 namespace {

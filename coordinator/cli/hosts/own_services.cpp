@@ -9,6 +9,7 @@
 #include "common/base/files.hpp"
 #include "common/base/program_checksum.hpp"
 #include "common/base/version.hpp"
+#include "coordinator/cli/existing/attached_service.hpp"
 #include "coordinator/cli/hosts/running_versions.hpp"
 #include "coordinator/host/client/coordinator_client.hpp"
 #include "coordinator/host/client/interrupt_wait.hpp"
@@ -54,9 +55,12 @@ Result<void> restart_local_coordinator(const ClusterFolder& folder) {
     TRY_VOID(check_not_downgraded(folder, "update"));
     const SystemClock clock;
     SystemProcesses processes;
+    const bool is_service = runs_as_service(folder);
     TRY_VOID(stop_init(folder.coordinator(), "the coordinator", processes, clock,
                        clock.steady() + kStops));
-    TRY_VOID(start_coordinator(folder, program_folder(), processes));
+    if (!is_service) {
+        TRY_VOID(start_coordinator(folder, program_folder(), processes));
+    }
     return {};
 }
 

@@ -11,6 +11,7 @@
 #include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/operations/operation_exit_codes.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
+#include "coordinator/cli/operations/roll_parts.hpp"
 #include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
@@ -26,7 +27,6 @@ constexpr std::string_view kRollUnavailableHelp =
     "Also restart brokers with partitions that can never spare a replica (replication "
     "factor 1, or not above min.insync.replicas); the plan lists the partitions that "
     "become unavailable";
-constexpr const char* kAmbiguousCommand = "RESTART_COMMAND_AMBIGUOUS";
 
 struct PlanRollOptions {
     std::string role;                 // kafka, zookeeper or all
@@ -53,11 +53,8 @@ Json::Value plan_request(const PlanRollOptions& options) {
 
 int run_plan_roll(const PlanRollOptions& options, const ClusterChoice& choice, Terminal& terminal) {
     const auto nodes = find_nodes_of(choice, options.nodes, options.role);
-    auto plan = nodes ? ask(choice, {.method = "POST",
-                                     .target = "/v1/plan",
-                                     .body = to_json(plan_request(options)),
-                                     .only_reads = true})
-                      : std::unexpected(nodes.error());
+    auto plan =
+        nodes ? ask_roll_plan(plan_request(options), choice) : std::unexpected(nodes.error());
     if (!plan) {
         return report_error(terminal, plan.error());
     }
@@ -67,10 +64,7 @@ int run_plan_roll(const PlanRollOptions& options, const ClusterChoice& choice, T
         }
     }
     print(*plan, options.output, plan_page, terminal);
-    const auto& refused = (*plan)["refused"];
-    const bool is_known = std::ranges::any_of(
-        refused, [](const Json::Value& blocker) { return !blocker["unknown"].asBool(); });
-    return refused.empty() ? kExitDone : is_known ? kExitRefused : kExitUnreachable;
+    return plan_exit_code(*plan);
 }
 
 PlanRollOptions read_plan(const Reader& read) {
@@ -86,25 +80,14 @@ int run_plan_roll_command(const Reader& read, const ClusterChoice& choice, Termi
     return run_plan_roll(read_plan(read), choice, terminal);
 }
 
-// The coordinator checks the stored command. This checks a new one before it replaces that.
-Result<void> check_restart_command(const ClusterFolder& folder, const std::string& text,
-                                   const std::vector<std::string>& chosen) {
-    TRY(const auto command, coordinator::parse_restart_command(text));
-    TRY(const auto members, read_nodes(folder));
-    for (const auto& [name, reason] : coordinator::ambiguous_restarts(command, members)) {
-        if (chosen.empty() || std::ranges::count(chosen, name) > 0) {
-            return fail(ErrorKind::refused, reason, kAmbiguousCommand);
-        }
-    }
-    return {};
-}
-
 // The command goes into a local file, because the API must not let anyone run programs.
 Result<void> settle_restart_command(const Reader& read, const ClusterChoice& choice) {
     const auto command = read.text("restart-command");
     const auto folder = find_cluster(choice.name, choice.dir);
     if (folder && command && is_attached(*folder)) {
-        TRY_VOID(check_restart_command(*folder, *command, read.texts("node")));
+        TRY(const auto words, coordinator::parse_restart_command(*command));
+        TRY_VOID(check_restart_command(*folder, words, read.texts("node"),
+                                       read.text("role").value_or("all")));
     }
     if (!folder || read.flag("dry-run")) {
         return {};

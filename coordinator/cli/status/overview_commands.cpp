@@ -29,7 +29,13 @@ Result<std::string> may_stop_target(const ClusterChoice& choice, std::vector<std
         return http::make_target("/v1/may-stop", {{"rack", rack}});
     }
     for (auto& node : nodes) {
-        node.insert(0, parse_integer(node) ? "kafka-" : "");
+        if (const auto id = parse_integer(node)) {
+            TRY(const auto all, find_nodes(choice, {}));
+            const auto controller = std::ranges::find_if(all.nodes, [&](const NodeIdentity& one) {
+                return one.role == Role::controller && one.id == *id;
+            });
+            node = controller == all.nodes.end() ? fmt::format("kafka-{}", node) : controller->name;
+        }
     }
     TRY_VOID(find_nodes(choice, nodes));
     std::string target = "/v1/may-stop";
@@ -192,7 +198,8 @@ CommandSpec may_stop_spec() {
                 "With --rack, it answers whether that holds if all nodes of the rack or zone fail "
                 "together. A voter whose rack is not known makes the answer unknown.",
             .arguments = {{.value = value(ValueKind::maybe_node, "NODE"),
-                           .help = "A node name, such as kafka-0 or zookeeper-1, or a broker ID",
+                           .help = "A node name, such as kafka-0 or zookeeper-1, or the ID of a "
+                                   "broker or controller",
                            .required = false,
                            .many = true}},
             .options = {{.name = "rack",

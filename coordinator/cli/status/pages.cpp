@@ -10,6 +10,7 @@
 #include "common/base/display_width.hpp"
 #include "common/base/units.hpp"
 #include "common/cluster/node_state.hpp"
+#include "common/kafka/features.hpp"
 #include "coordinator/cli/output/table.hpp"
 
 namespace ballast::cli {
@@ -80,6 +81,10 @@ std::vector<Cell> common_cells(const Json::Value& node) {
             {code.empty() ? "-" : code, ready ? Colour::plain : Colour::yellow}};
 }
 
+Cell version_cell(const Json::Value& node) {
+    const auto version = text_member(node, "version");
+    return {version.empty() ? "-" : version};
+}
 void add_broker(Table& table, const Json::Value& node) {
     const auto& kafka = node["kafka"];
     auto cells = common_cells(node);
@@ -91,7 +96,8 @@ void add_broker(Table& table, const Json::Value& node) {
                                {number(kafka, "under_min_isr")},
                                {disk(node)},
                                {text_member(node, "rack")},
-                               {tenths(node, "heard_seconds_ago")}});
+                               {tenths(node, "heard_seconds_ago")},
+                               version_cell(node)});
     table.add(std::move(cells));
 }
 
@@ -113,7 +119,8 @@ void add_controller(Table& table, const Json::Value& node, const Json::Value& qu
     auto cells = common_cells(node);
     cells.insert(cells.end(), {{quorum["leader"] == node["name"] ? "leader" : ""},
                                {disk(node)},
-                               {tenths(node, "heard_seconds_ago")}});
+                               {tenths(node, "heard_seconds_ago")},
+                               version_cell(node)});
     table.add(std::move(cells));
 }
 
@@ -213,6 +220,23 @@ std::string text_member(const Json::Value& value, const char* name) {
     return value[name].isString() ? printable(value[name].asString()) : std::string();
 }
 
+std::string not_checked_lines(const Json::Value& answer) {
+    return answer["not_checked"].isString()
+               ? "\nnot checked: " + answer["not_checked"].asString() + "\n"
+               : "";
+}
+
+std::string features_line(const Json::Value& answer) {
+    std::vector<std::string> levels;
+    for (const auto& name : answer["features"].getMemberNames()) {
+        const kafka::FeatureLevel feature{
+            name, static_cast<std::int16_t>(answer["features"][name].asInt())};
+        const auto release = kafka::release_of({&feature, 1});
+        levels.push_back(fmt::format("{} {}{}", printable(name), feature.level,
+                                     release.empty() ? "" : " (Kafka " + release + ")"));
+    }
+    return levels.empty() ? "" : fmt::format("feature levels: {}\n", fmt::join(levels, ", "));
+}
 std::string health_page(const Json::Value& health, const Terminal& terminal) {
     const auto verdict = text_member(health, "verdict");
     return fmt::format("{}: {} ({})\n{}{}\n{}", text_member(health, "cluster"),
@@ -233,7 +257,8 @@ std::string top_page(const Json::Value& nodes, const Terminal& terminal) {
                    {.title = "UNDER-MIN-ISR", .right = true},
                    {.title = "DISK", .right = true},
                    {.title = "RACK"},
-                   {.title = "LAST-SEEN", .right = true}});
+                   {.title = "LAST-SEEN", .right = true},
+                   {.title = "VERSION"}});
     Table servers({{.title = "SERVER"},
                    {.title = "STATE"},
                    {.title = "CODE"},
@@ -250,7 +275,8 @@ std::string top_page(const Json::Value& nodes, const Terminal& terminal) {
                        {.title = "CODE"},
                        {.title = "ROLE"},
                        {.title = "DISK", .right = true},
-                       {.title = "LAST-SEEN", .right = true}});
+                       {.title = "LAST-SEEN", .right = true},
+                       {.title = "VERSION"}});
     bool has_controllers = false;
     bool has_servers = false;
     for (const auto& node : nodes["nodes"]) {
@@ -267,7 +293,7 @@ std::string top_page(const Json::Value& nodes, const Terminal& terminal) {
     return fmt::format("{}\n{}{}{}{}\n", brokers.render(terminal),
                        has_controllers ? controllers.render(terminal) + "\n" : "",
                        has_servers ? servers.render(terminal) + "\n" : "",
-                       quorum_line(nodes["controllers"]), facts_age(nodes));
+                       quorum_line(nodes["controllers"]) + features_line(nodes), facts_age(nodes));
 }
 
 std::string may_stop_page(const Json::Value& answer, const Terminal& terminal) {
@@ -287,10 +313,10 @@ std::string may_stop_page(const Json::Value& answer, const Terminal& terminal) {
                            facts_age(answer), blocker_lines(answer["blockers"], terminal, colour));
     }
     if (said == "yes") {
-        return fmt::format("{}: {} may be stopped now ({})\n{}",
-                           terminal.paint(Colour::green, "yes"), names(answer["nodes"]),
-                           facts_age(answer),
-                           blocker_lines(answer["costs"], terminal, Colour::yellow));
+        return fmt::format(
+            "{}: {} may be stopped now ({})\n{}", terminal.paint(Colour::green, "yes"),
+            names(answer["nodes"]), facts_age(answer),
+            blocker_lines(answer["costs"], terminal, Colour::yellow) + not_checked_lines(answer));
     }
     return fmt::format(
         "{}: {} {} ({})\n{}", terminal.paint(said == "no" ? Colour::red : Colour::yellow, said),
@@ -335,7 +361,12 @@ std::string plan_page(const Json::Value& plan, const Terminal& terminal) {
         }
     }
     if (!plan["refused"].empty() && !plan["batches"].empty()) {
-        out += "`ballast roll` would be refused and would restart no node\n";
+        out += fmt::format("`ballast {}` would be refused and would restart no node\n",
+                           plan.isMember("kafka_version") ? "upgrade" : "roll");
+    }
+    for (Json::ArrayIndex i = 0; i < plan["notes"].size(); ++i) {
+        out +=
+            fmt::format("{}note: {}\n", i == 0 ? "\n" : "", printable(plan["notes"][i].asString()));
     }
     return out + (plan["batches"].empty()
                       ? fmt::format("\nthis plan restarts no node ({})\n", facts_age(plan))

@@ -18,4 +18,8 @@ std::string plan_page(const Json::Value& plan, const Terminal& terminal);
 // A member of an answer, fit for a terminal; empty where it is no text.
 std::string text_member(const Json::Value& value, const char* name);
 
+// These two are empty unless the answer is about a cluster without agents.
+std::string not_checked_lines(const Json::Value& answer);
+std::string features_line(const Json::Value& answer);
+
 }  // namespace ballast::cli

@@ -166,6 +166,15 @@ Result<std::vector<std::string>> command_line(const Reader& read, const ClusterC
     const auto& words = read.all_arguments();
     TRY(const auto* const listed, find_tool(words.front()));
     TRY(const auto cluster, find_nodes_for_client(choice));
+    if (is_attached(cluster.folder)) {
+        return fail(
+            ErrorKind::refused,
+            fmt::format(
+                "Ballast has no Kafka installation for an attached cluster; run kafka-{}.sh from "
+                "your own, with the address and the client file that you gave to `ballast attach`",
+                listed->name),
+            "NEEDS_AGENTS");
+    }
     if (std::ranges::find(cluster.nodes, Role::kafka, &NodeIdentity::role) == cluster.nodes.end()) {
         return fail(ErrorKind::not_found, "the cluster has no brokers yet; " +
                                               remedy(cluster.folder, Remedy::create_nodes));

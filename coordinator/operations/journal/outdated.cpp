@@ -15,7 +15,14 @@ Result<void> check_may_act(OperationKind kind, const ClusterView& view) {
         if (!row_of(kind).needs_no_agents) {
             return needs_agents();
         }
-        return view.agentless->allows_changes ? Result<void>() : attached_read_only();
+        if (!view.agentless->allows_changes) {
+            return attached_read_only();
+        }
+        // A roll finishes the restarts in progress, and its plan refuses the next ones.
+        const auto& missing = view.agentless->missing_acl;
+        return missing.empty() || kind == OperationKind::roll
+                   ? Result<void>()
+                   : fail(ErrorKind::refused, missing, "ACL_MISSING");
     }
     if (view.nodes.empty() && view.own.generation > 0) {
         return fail(

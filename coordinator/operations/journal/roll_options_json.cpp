@@ -64,6 +64,7 @@ Result<RollOptions> read_roll_options(const Json::Value& object) {
     TRY(options.spare, read_spare(object));
     TRY(options.allow_unavailable, view.boolean_or("allow_unavailable", false));
     TRY(options.allow_client_errors, view.boolean_or("allow_client_errors", false));
+    TRY(options.kafka_version, view.string_or("kafka_version", ""));
     return options;
 }
 
@@ -76,6 +77,9 @@ void put_roll_options(const RollOptions& options, Json::Value& object) {
     object["allow_unavailable"] = options.allow_unavailable;
     if (options.allow_client_errors) {
         object["allow_client_errors"] = true;
+    }
+    if (!options.kafka_version.empty()) {
+        object["kafka_version"] = options.kafka_version;
     }
 }
 

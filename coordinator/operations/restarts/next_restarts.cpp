@@ -47,8 +47,9 @@ bool shows_document_first(const Operation& operation, const Batch& batch) {
     const auto has_shown = [](const OperationNode& node) {
         return node.role == Role::kafka && node.turn == Turn::done && node.note.empty();
     };
-    return !operation.work.document.revision.empty() && batch.nodes.size() > 1 &&
-           std::ranges::none_of(operation.nodes, has_shown);
+    const auto& work = operation.work;
+    return (!work.document.revision.empty() || !work.options.kafka_version.empty()) &&
+           batch.nodes.size() > 1 && std::ranges::none_of(operation.nodes, has_shown);
 }
 
 // Waiting does not mend that, and a person has to know of it.

@@ -9,6 +9,7 @@
 
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
+#include "common/document/protocol_version.hpp"
 #include "coordinator/model/node_symptoms.hpp"
 #include "coordinator/operations/clients/client_check.hpp"
 #include "coordinator/operations/kinds.hpp"
@@ -78,10 +79,14 @@ class Follower {
         for (std::size_t i = 0; i < operation_.nodes.size(); ++i) {
             if (in_hand(operation_.nodes[i])) {
                 finish(operation_.nodes[i]);
-                step_.phases[i] = NodePhase::done;
+                confirm_version(operation_.nodes[i]);
+                step_.phases[i] = phase_of(operation_.nodes[i].turn);
             }
         }
-        return true;
+        if (!lost_.empty()) {
+            coordinator::give_up(operation_, now_.wall, lost_code_, lost_);
+        }
+        return lost_.empty();
     }
 
   private:
@@ -241,11 +246,10 @@ class Follower {
                                           format_duration(operation_.progress_deadline)));
         } else if (const auto* const seen = find_node(now_.view, node.name);
                    cluster && seen != nullptr && seen->state == node_state::kDraining) {
-            lose(
-                kNoProgress,
-                fmt::format(
-                    "the restart command of {} has ended, but the broker has not stopped within {}",
-                    node.name, format_duration(operation_.progress_deadline)));
+            lose(kNoProgress,
+                 fmt::format(
+                     "the restart command of {} has ended, but the node has not stopped within {}",
+                     node.name, format_duration(operation_.progress_deadline)));
         } else {
             lose(kNoProgress,
                  fmt::format("{} did not come back and made no progress for {}: {}", node.name,
@@ -457,6 +461,30 @@ class Follower {
         return step_.waits.empty();
     }
 
+    // This comes last, so that the operation halts with every node serving and leading.
+    void confirm_version(OperationNode& node) {
+        const auto wanted = document::minor_version(operation_.work.options.kafka_version);
+        if (wanted.empty()) {
+            return;
+        }
+        const auto& runs = find_node(now_.view, node.name)->version;
+        if (runs == wanted) {
+            operation_.tell(now_.wall, fmt::format("{} runs Kafka {}", node.name, runs));
+        } else if (runs.empty() && node.role == Role::controller) {
+            operation_.tell(
+                now_.wall,
+                fmt::format("the Kafka version of {} cannot be read, so it is not confirmed",
+                            node.name));
+        } else {
+            lose(kNodeFailed,
+                 fmt::format("{} was restarted, but runs {} instead of Kafka {}; make the restart "
+                             "command switch the version, and run `ballast upgrade` again",
+                             node.name, runs.empty() ? "an unknown version" : "Kafka " + runs,
+                             wanted));
+            node.turn = Turn::waiting;
+            node.ended.reset();
+        }
+    }
     void finish(OperationNode& node) {
         leaders_.elections = 0;
         leaders_.handover.idle_topics.clear();

@@ -24,6 +24,7 @@
 #include "coordinator/plan/changes/controller_switch.hpp"
 #include "coordinator/plan/changes/security_change.hpp"
 #include "coordinator/plan/changes/settings_trial.hpp"
+#include "coordinator/plan/changes/upgrade_notes.hpp"
 #include "coordinator/plan/health/failing_nodes.hpp"
 
 namespace ballast::coordinator {
@@ -121,13 +122,11 @@ std::optional<Blocker> protocol_blocker(const document::Document& from,
 
 std::optional<Blocker> version_blocker(const document::Document& from,
                                        const document::Document& to) {
-    if (to.kafka.version != "4.2.0" || from.kafka.version == to.kafka.version) {
+    if (to.kafka.version != kFaultyRelease || from.kafka.version == to.kafka.version) {
         return std::nullopt;
     }
     return Blocker{.code = "NOT_AT_ONCE",
-                   .message =
-                       "kafka.version: transactional producers fail while Kafka 4.2.0 runs "
-                       "alongside another version (KAFKA-20322); use 4.2.1 or later",
+                   .message = fmt::format("kafka.version: {}", kFaultyReleaseReason),
                    .node = {}};
 }
 

@@ -17,11 +17,10 @@ namespace ballast::coordinator {
 namespace {
 
 using document::Document;
-using Minor = std::pair<std::int64_t, std::int64_t>;
 
-constexpr Minor kKafka4{4, 0};
+constexpr std::string_view kKafka4 = "4.0";
 // From this version on, a broker exits when it loads a log with a smaller segment.bytes.
-constexpr Minor kSegmentMinimumSince{4, 1};
+constexpr std::string_view kSegmentMinimumSince = "4.1";
 constexpr std::int64_t kSegmentMinimum = std::int64_t{1} << 20U;
 constexpr std::size_t kMostListed = 50;
 
@@ -42,12 +41,6 @@ constexpr std::array kTopicKeysRemovedIn4{
     RemovedKey{"message.timestamp.difference.max.ms",
                "; message.timestamp.before.max.ms and message.timestamp.after.max.ms replace it"}};
 
-Minor minor_of(const Document& document) {
-    auto parts = split(document.kafka.version, '.');
-    parts.resize(2);
-    return {parse_integer(parts[0]).value_or(0), parse_integer(parts[1]).value_or(0)};
-}
-
 bool is_small_segment(std::string_view value) {
     value = trim(value);
     value.remove_prefix(value.starts_with('+') ? 1 : 0);  // as Integer.parseInt reads it
@@ -65,13 +58,10 @@ void shorten(std::vector<std::string>& lines) {
 class Checker {
   public:
     Checker(const Document& from, const Document& to)
-        : from_(from),
-          to_(to),
-          old_keys_(Role::kafka, from.kafka.version),
-          new_keys_(Role::kafka, to.kafka.version) {}
+        : from_(from), to_(to), step_(from.kafka.version, to.kafka.version) {}
 
     void check_static(const std::string& key, const std::string& value) {
-        if (const auto advice = broker_advice(key, value)) {
+        if (const auto advice = step_.broker_advice(key, value)) {
             result_.refusals.push_back(fmt::format(
                 "kafka.config.{0} is {1}, which Kafka {2} does not accept ({3}). Change it first: "
                 "ballast apply --set kafka.config.{0}=VALUE",
@@ -96,39 +86,12 @@ class Checker {
   private:
     const Document& from_;
     const Document& to_;
-    document::ConfigKeys old_keys_;
-    document::ConfigKeys new_keys_;
+    VersionStep step_;
     VersionCheck result_;
-
-    bool crosses(Minor minor) const { return minor_of(from_) < minor && minor_of(to_) >= minor; }
-
-    // What would be right, if the new version refuses a value that the old one accepts.
-    std::optional<std::string> broker_advice(const std::string& key,
-                                             const std::string& value) const {
-        if (crosses(kSegmentMinimumSince) && std::ranges::count(kInternalSegmentKeys, key) > 0 &&
-            is_small_segment(value)) {
-            return fmt::format("use {} or more", kSegmentMinimum);
-        }
-        if (crosses(kKafka4) && key.ends_with(".class") &&
-            trim(value).starts_with(kRemovedOAuthPackage)) {
-            return "the class has moved to org.apache.kafka.common.security.oauthbearer";
-        }
-        const auto* const known = new_keys_.find(key);
-        // The protocol version has rules of its own, and only the broker resolves ${...}.
-        if (known == nullptr || known->type == "version" || value.contains("${")) {
-            return std::nullopt;
-        }
-        const auto problem = new_keys_.problem_with(*known, value);
-        const auto* const before = old_keys_.find(key);
-        if (!problem || (before != nullptr && old_keys_.problem_with(*before, value))) {
-            return std::nullopt;
-        }
-        return problem->hint;
-    }
 
     // A broker drops a dynamic value that it finds invalid, and runs with another one unnoticed.
     void check_broker(const kafka::DynamicConfig& config) {
-        const auto advice = broker_advice(config.name, config.value);
+        const auto advice = step_.broker_advice(config.name, config.value);
         if (!advice) {
             return;
         }
@@ -154,33 +117,71 @@ class Checker {
 
     void check_topic(const kafka::DynamicConfig& config) {
         const auto& topic = config.resource.name;
-        if (config.name == "segment.bytes" && crosses(kSegmentMinimumSince) &&
-            is_small_segment(config.value)) {
+        if (step_.is_fatal_in_topic(config.name, config.value)) {
             result_.refusals.push_back(fmt::format(
                 "topic {0} has segment.bytes={1}, and brokers of Kafka {2} do not start with less "
                 "than {3}. Raise it first: ballast topic alter {0} --config segment.bytes={3}",
                 topic, config.value, to_.kafka.version, kSegmentMinimum));
         }
-        const auto* const removed =
-            std::ranges::find(kTopicKeysRemovedIn4, config.name, &RemovedKey::name);
-        if (removed != kTopicKeysRemovedIn4.end() && crosses(kKafka4)) {
+        if (const auto instead = step_.removed_from_topics(config.name)) {
             result_.notes.push_back(
                 fmt::format("topic {0} sets {1}, which Kafka 4 no longer has{2}. Remove it before "
                             "the upgrade: ballast topic alter {0} --unset {1}",
-                            topic, config.name, removed->instead));
+                            topic, config.name, *instead));
         }
     }
 };
 
 }  // namespace
 
+VersionStep::VersionStep(std::string_view from, std::string_view to)
+    : from_(from), to_(to), old_keys_(Role::kafka, from), new_keys_(Role::kafka, to) {}
+
+bool VersionStep::crosses(std::string_view minor) const {
+    return document::is_older_minor(from_, minor) && !document::is_older_minor(to_, minor);
+}
+
+std::optional<std::string> VersionStep::broker_advice(const std::string& key,
+                                                      const std::string& value) const {
+    if (crosses(kSegmentMinimumSince) && std::ranges::count(kInternalSegmentKeys, key) > 0 &&
+        is_small_segment(value)) {
+        return fmt::format("use {} or more", kSegmentMinimum);
+    }
+    if (crosses(kKafka4) && key.ends_with(".class") &&
+        trim(value).starts_with(kRemovedOAuthPackage)) {
+        return "the class has moved to org.apache.kafka.common.security.oauthbearer";
+    }
+    const auto* const known = new_keys_.find(key);
+    // The protocol version has rules of its own, and only the broker resolves ${...}.
+    if (known == nullptr || known->type == "version" || value.contains("${")) {
+        return std::nullopt;
+    }
+    const auto problem = new_keys_.problem_with(*known, value);
+    const auto* const before = old_keys_.find(key);
+    if (!problem || (before != nullptr && old_keys_.problem_with(*before, value))) {
+        return std::nullopt;
+    }
+    return problem->hint;
+}
+
+bool VersionStep::is_fatal_in_topic(std::string_view key, std::string_view value) const {
+    return key == "segment.bytes" && is_small_segment(value) && crosses(kSegmentMinimumSince);
+}
+
+std::optional<std::string_view> VersionStep::removed_from_topics(std::string_view key) const {
+    const auto* const removed = std::ranges::find(kTopicKeysRemovedIn4, key, &RemovedKey::name);
+    return removed != kTopicKeysRemovedIn4.end() && crosses(kKafka4)
+               ? std::optional(removed->instead)
+               : std::nullopt;
+}
+
 bool is_minor_upgrade(const Document& from, const Document& to) {
-    return minor_of(from) < minor_of(to);
+    return document::is_older_minor(from.kafka.version, to.kafka.version);
 }
 
 VersionCheck check_version_change(const Document& from, const Document& to,
                                   std::span<const kafka::DynamicConfig> dynamic) {
-    if (minor_of(from) == minor_of(to)) {
+    if (document::minor_version(from.kafka.version) == document::minor_version(to.kafka.version)) {
         return {};
     }
     Checker checker(from, to);

@@ -223,7 +223,7 @@ void add_node(const ClusterView& view, const NodeView& node, bool is_planned,
     };
     if (!is_fresh(view, node.heard)) {
         add("NODE_SILENT", Severity::warning, true, describe_silence(view, node),
-            view.agentless ? "check that this host can reach the address that the broker advertises"
+            view.agentless ? "check that this host can reach the address that the node advertises"
                            : "check that its host is up and reachable, and run `ballast status` to "
                              "check whether the agent is running");
         return;
@@ -361,11 +361,12 @@ void add_ensemble(const ClusterView& view, const Ensemble& ensemble,
     std::erase_if(stopped,
                   [&](const auto& name) { return has_running_jvm(view, find_node(view, name)); });
     const auto look_at_running =
-        stopped.empty() && !ensemble.down.empty()
-            ? fmt::format(
+        !stopped.empty() || ensemble.down.empty() ? ""
+        : view.agentless
+            ? fmt::format("check in the log of {} why it does not take part", ensemble.down.front())
+            : fmt::format(
                   "run `ballast node show {}` to see why its running JVM does not take part",
-                  ensemble.down.front())
-            : "";
+                  ensemble.down.front());
     if (possible < ensemble.majority()) {
         add(ensemble.code("NO_MAJORITY"), Severity::critical,
             fmt::format("{}, but a quorum needs {}", describe_members(ensemble),

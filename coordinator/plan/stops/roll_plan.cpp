@@ -67,7 +67,9 @@ class Roll {
         select();
         add_servers();
         add_brokers();
-        refuse_ambiguous_commands();
+        if (view_.agentless) {
+            refuse_for_attachment(*view_.agentless);
+        }
         for (const auto& batch : plan_.batches) {
             plan_.expected += batch.expected;
         }
@@ -114,11 +116,22 @@ class Roll {
     }
 
     // The batches stay, because they do not depend on the command.
-    void refuse_ambiguous_commands() {
-        for (const auto* const node : brokers_) {
-            if (view_.agentless && view_.agentless->ambiguous_restarts.contains(node->name)) {
-                refuse(*node, {{.code = "RESTART_COMMAND_AMBIGUOUS",
-                                .message = view_.agentless->ambiguous_restarts.at(node->name)}});
+    void refuse_for_attachment(const Agentless& cluster) {
+        if (!cluster.missing_acl.empty()) {
+            plan_.refused.push_back({.code = "ACL_MISSING", .message = cluster.missing_acl});
+        }
+        for (const auto* const nodes : {&servers_, &brokers_}) {
+            for (const auto* const node : *nodes) {
+                // An upgrade can have a command of its own, which is checked before it runs.
+                if (options_.kafka_version.empty() &&
+                    cluster.ambiguous_restarts.contains(node->name)) {
+                    refuse(*node, {{.code = "RESTART_COMMAND_AMBIGUOUS",
+                                    .message = cluster.ambiguous_restarts.at(node->name)}});
+                }
+                if (cluster.unwatched_controllers.contains(node->name)) {
+                    refuse(*node, {{.code = "CONTROLLER_UNREACHABLE",
+                                    .message = cluster.unwatched_controllers.at(node->name)}});
+                }
             }
         }
     }

@@ -23,6 +23,7 @@ struct RollOptions {
     bool allow_unavailable = false;      // as in StopPolicy
     bool has_new_configuration = false;  // As in StopPolicy. It is not journaled.
     bool allow_client_errors = false;    // The change goes on although client requests fail.
+    std::string kafka_version = {};  // The restart command of an attached cluster switches to it.
 
     bool operator==(const RollOptions&) const = default;
 };
@@ -40,6 +41,13 @@ struct RollPlan {
     std::vector<Blocker> refused;  // nodes that are in no batch, and why
     std::vector<Blocker> costs;    // what --allow-unavailable makes unavailable
     std::chrono::seconds expected{0};
+};
+
+// What a roll with RollOptions::kafka_version needs to know beyond its plan.
+struct UpgradeCheck {
+    std::vector<Blocker> blockers;
+    std::vector<std::string> notes;
+    std::vector<std::string> nodes;  // These have to restart.
 };
 
 // Unknown, stale or contradictory facts refuse the nodes that they concern.

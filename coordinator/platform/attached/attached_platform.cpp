@@ -6,12 +6,13 @@
 #include "common/base/json.hpp"
 #include "common/net/blocking.hpp"
 #include "common/net/pause.hpp"
-#include "coordinator/direct/topic_rights.hpp"
+#include "coordinator/direct/login_rights.hpp"
 #include "coordinator/model/agentless_errors.hpp"
+#include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/platform/attached/attachment.hpp"
 #include "coordinator/platform/attached/certificate_watch.hpp"
-#include "coordinator/platform/attached/watched_broker.hpp"
+#include "coordinator/platform/attached/watched_node.hpp"
 #include "coordinator/platform/external_nodes.hpp"
 #include "coordinator/platform/local/coordinator_process.hpp"
 #include "coordinator/platform/local/local_platform.hpp"
@@ -40,9 +41,11 @@ class AttachedPlatform final : public Platform {
         TRY(const auto root, parse_json(identity_));
         TRY(address_, JsonView(root).string("address"));
         TRY(const auto known, read_nodes(all_.folder));
+        remember_members(known, *all_.cluster);
+        if (!attachment.metrics_address.empty()) {
+            TRY(metrics_, kafka::parse_endpoint(attachment.metrics_address, AgentPorts().metrics));
+        }
         for (const auto& node : known) {
-            all_.cluster->remember(
-                {.id = node.id, .host = node.address, .port = node.ports.control});
             TRY_VOID(load_restart(all_, node.id));
         }
         return {};
@@ -52,12 +55,15 @@ class AttachedPlatform final : public Platform {
         return StandIns{.state = all_.state,
                         .watchers =
                             [this](const NodeIdentity& node) {
-                                return watch_broker(all_, node.cluster, node.id);
+                                return node.role == Role::kafka ? watch_broker(all_, node)
+                                                                : watch_controller(all_, node);
                             },
                         .relays =
                             [this](const NodeIdentity& node) {
                                 return std::make_unique<DirectAgent>(all_.cluster, node.id);
-                            }};
+                            },
+                        .cluster = all_.cluster,
+                        .metrics = metrics_};
     }
 
     awaitable<void> catch_up() override {
@@ -70,9 +76,14 @@ class AttachedPlatform final : public Platform {
         if (reasons) {  // Otherwise the launch of the command fails.
             all_.state->ambiguous_restarts = *reasons;
         }
+        if (!all_.state->missing_acl.empty()) {
+            co_await check_rights();  // The user may have granted it a moment ago.
+        }
     }
 
     awaitable<void> attend(Coordinator coordinator) override {
+        all_.view = coordinator.view;
+        all_.book = coordinator.book;
         for (;;) {
             co_await abandon_restarts(coordinator);
             if (!has_fresh_metadata(coordinator.view())) {
@@ -80,6 +91,9 @@ class AttachedPlatform final : public Platform {
             }
             if (all_.has_connected) {
                 co_await update_members(coordinator);
+                if (all_.state->allows_changes && SystemClock().steady() >= rights_due_) {
+                    co_await check_rights();
+                }
                 co_await survey(coordinator);
                 co_await watch_certificates(coordinator);
                 co_await all_.canary.tend(coordinator.view, all_.disk);
@@ -121,13 +135,31 @@ class AttachedPlatform final : public Platform {
         SteadyTime due{};
         std::optional<std::string> blind_spot;  // empty until the broker has answered once
     };
-    AttachedBrokers all_;
+    AttachedNodes all_;
     std::unique_ptr<Platform> files_;  // The journal is stored as for a local cluster.
     std::string identity_;
     std::string address_;
     std::map<std::int32_t, Survey> surveys_;
     CertificateWatch certificates_;
     std::vector<Notice> notices_;
+    std::optional<http::Endpoint> metrics_;
+    SteadyTime rights_due_{};
+
+    awaitable<void> check_rights() {
+        const auto* const source = find_node(all_.view(), all_.view().kafka.from);
+        if (source == nullptr || !source->silence.empty()) {
+            co_return;
+        }
+        DirectAgent broker(all_.cluster, source->id);
+        const auto missing = co_await find_missing_acl(
+            broker,
+            all_.cluster->connector().properties().text({"login:username", "sasl.username"}),
+            std::chrono::seconds{1});
+        if (missing) {
+            all_.state->missing_acl = *missing;
+            rights_due_ = SystemClock().steady() + kSurveyPeriod;
+        }
+    }
 
     awaitable<void> watch_certificates(const Coordinator& coordinator) {
         if (auto notices = co_await certificates_.look(*all_.cluster); notices != notices_) {
@@ -137,13 +169,13 @@ class AttachedPlatform final : public Platform {
     }
 
     awaitable<void> abandon_restarts(const Coordinator& coordinator) {
-        for (const auto& [id, broker] : all_.brokers) {
-            if (!broker.restart.is_active) {
+        for (const auto& [id, node] : all_.nodes) {
+            if (!node.restart.is_active) {
                 continue;
             }
             const auto event = co_await abandon_restart(
                 all_, id,
-                owner_of(broker.restart.command_id, coordinator.book(), SystemClock().wall()));
+                owner_of(node.restart.command_id, coordinator.book(), SystemClock().wall()));
             if (!event.empty()) {
                 coordinator.tell(event);
             }
@@ -158,19 +190,24 @@ class AttachedPlatform final : public Platform {
         }
     }
 
-    // A broker is a member while Kafka lists it, it has replicas, or an operation is unfinished.
+    // A broker is a member while Kafka lists it, it has replicas, or an operation is unfinished. A
+    // controller is one while it votes.
     awaitable<void> update_members(const Coordinator& coordinator) {
         const auto& view = coordinator.view();
         for (const auto id : view.kafka.partitions.brokers()) {
             all_.cluster->remember({.id = id});
-            all_.brokers[id].lacks_listener = lacks_listener(view.kafka, id);
+            all_.nodes[id].lacks_listener = lacks_listener(view.kafka, id);
         }
         if (!has_fresh_metadata(view)) {
             co_return;
         }
+        if (!view.kafka.quorum.voters.empty() || all_.state->uses_zookeeper) {
+            all_.cluster->learn_voters(view.kafka.quorum.voters);
+        }
         auto members = attached_members(*all_.cluster);
         std::erase_if(members, [&](const NodeIdentity& node) {
-            return !view.kafka.partitions.find_broker(node.id) &&
+            return node.role == Role::kafka && find_voter(view, node.id) == nullptr &&
+                   !view.kafka.partitions.find_broker(node.id) &&
                    (coordinator.active() == nullptr || find_broker(view, node.id) == nullptr);
         });
         const auto text = coordinator_identity_text(view.cluster, address_, members);
@@ -189,7 +226,7 @@ class AttachedPlatform final : public Platform {
             auto& survey = surveys_[id];
             if (!broker.is_registered) {
                 // A broker that is restarting can be in the ISR for a moment after it has left.
-                if (const auto& own = all_.brokers[id];
+                if (const auto& own = all_.nodes[id];
                     own.lacks_listener && !own.restart.is_active) {
                     blind_spot = broker_name(id) + " cannot be asked: " + kLacksListener;
                 }
@@ -223,7 +260,7 @@ class AttachedPlatform final : public Platform {
         if (!disks) {
             return;
         }
-        auto& broker = all_.brokers[id];
+        auto& broker = all_.nodes[id];
         broker.disks.clear();
         broker.offline_log_dirs = 0;
         for (const auto& directory : disks->directories.directories) {

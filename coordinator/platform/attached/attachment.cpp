@@ -28,6 +28,10 @@ Result<Attachment> parse_attachment(std::string_view text) {
     TRY(connection.allows_changes, view.boolean_or("allow_changes", false));
     TRY(attachment.restart_command, view.strings("restart_command"));
     TRY(attachment.reads_lag, view.boolean_or("consumer_lag", true));
+    TRY(connection.controllers, view.string_or("controllers", ""));
+    TRY(attachment.upgrade_version, view.string_or("upgrade_version", ""));
+    TRY(attachment.upgrade_command, view.strings("upgrade_command"));
+    TRY(attachment.metrics_address, view.string_or("metrics_address", ""));
     return attachment;
 }
 
@@ -40,7 +44,28 @@ bool is_plain_host(const std::string& host) {
            });
 }
 
+NodeIdentity attached_member(Role role, std::int32_t id, const std::string& host,
+                             std::int32_t port) {
+    return {.role = role,
+            .id = id,
+            .name = role == Role::kafka ? broker_name(id) : controller_name(id),
+            .address = is_plain_host(host) ? host : kUnknownHost,
+            .ports = {.control = port > 0 && port <= UINT16_MAX ? static_cast<std::uint16_t>(port)
+                                                                : ports::kBroker}};
+}
+
 }  // namespace
+
+std::vector<std::string> Attachment::command_for(const std::string& version) const {
+    if (version.empty() || version != upgrade_version) {
+        return restart_command;
+    }
+    auto command = upgrade_command;
+    for (auto& word : command) {
+        boost::replace_all(word, "{version}", version);
+    }
+    return command;
+}
 
 Result<Attachment> read_attachment(const ClusterFolder& folder) {
     TRY(const auto text, read_file(folder.attachment()));
@@ -60,6 +85,10 @@ Result<void> write_attachment(const ClusterFolder& folder, const Attachment& att
     root["allow_changes"] = connection.allows_changes;
     root["restart_command"] = text_array(attachment.restart_command);
     root["consumer_lag"] = attachment.reads_lag;
+    root["controllers"] = connection.controllers;
+    root["upgrade_version"] = attachment.upgrade_version;
+    root["upgrade_command"] = text_array(attachment.upgrade_command);
+    root["metrics_address"] = attachment.metrics_address;
     return write_file_durably(folder.attachment(), to_json(root, true), kPrivateFile);
 }
 
@@ -74,7 +103,7 @@ Result<void> set_restart_command(const ClusterFolder& folder, std::string_view t
     return write_attachment(folder, attachment);
 }
 
-Result<std::vector<std::string>> parse_restart_command(std::string_view text) {
+Result<std::vector<std::string>> parse_restart_command(std::string_view text, bool is_upgrade) {
     const auto wrong = [](const std::string& why) {
         return fail(ErrorKind::invalid, "--restart-command: " + why);
     };
@@ -84,8 +113,11 @@ Result<std::vector<std::string>> parse_restart_command(std::string_view text) {
     }
     if (!text.contains("{host}") && !text.contains("{port}") && !text.contains("{id}")) {
         return wrong(
-            "name the broker with {host}, {port} or {id}, as in 'ssh {host} sudo systemctl restart "
+            "name the node with {host}, {port} or {id}, as in 'ssh {host} sudo systemctl restart "
             "kafka'");
+    }
+    if (!is_upgrade && text.contains("{version}")) {
+        return wrong("only `ballast upgrade` has a {version}");
     }
     if (words->front().contains("{host}")) {
         return wrong("the program's name must not depend on {host}");
@@ -101,20 +133,21 @@ Result<std::vector<std::string>> parse_restart_command(std::string_view text) {
 }
 
 Result<std::vector<std::string>> restart_arguments(std::vector<std::string> command,
-                                                   const kafka::Broker& broker) {
+                                                   const NodeIdentity& node) {
     if (command.empty()) {
         return fail(ErrorKind::refused,
                     "no restart command is set; run `ballast attach NAME --restart-command "
                     "COMMAND` on the coordinator's host");
     }
-    if (!is_plain_host(broker.host)) {
+    if (!is_plain_host(node.address) || node.address == kUnknownHost) {
         return fail(ErrorKind::refused,
-                    "the host that it advertises is not a valid DNS name or IP address");
+                    "its host is not known, or is not a valid DNS name or IP address");
     }
     for (auto& word : command) {
-        boost::replace_all(word, "{host}", broker.host);
-        boost::replace_all(word, "{port}", std::to_string(broker.port));
-        boost::replace_all(word, "{id}", std::to_string(broker.id));
+        boost::replace_all(word, "{host}", node.address);
+        boost::replace_all(word, "{port}", std::to_string(node.ports.control));
+        boost::replace_all(word, "{id}", std::to_string(node.id));
+        boost::replace_all(word, "{role}", node.role == Role::kafka ? "broker" : "controller");
     }
     return command;
 }
@@ -122,13 +155,10 @@ Result<std::vector<std::string>> restart_arguments(std::vector<std::string> comm
 std::map<std::string, std::string> ambiguous_restarts(const std::vector<std::string>& command,
                                                       const std::vector<NodeIdentity>& members) {
     std::map<std::vector<std::string>, std::vector<std::string>> by_command;
-    for (const auto& node : members) {
+    for (auto node : members) {
         // Neither letter case nor a trailing dot makes another host.
-        const auto arguments =
-            restart_arguments(command, {.id = node.id,
-                                        .host = to_lower(certificate_name(node.address)),
-                                        .port = node.ports.control});
-        if (arguments && node.address != kUnknownHost) {
+        node.address = to_lower(certificate_name(node.address));
+        if (const auto arguments = restart_arguments(command, node)) {
             by_command[*arguments].push_back(node.name);
         }
     }
@@ -137,7 +167,7 @@ std::map<std::string, std::string> ambiguous_restarts(const std::vector<std::str
         for (std::size_t i = 0; names.size() > 1 && i < names.size(); ++i) {
             reasons[names[i]] = fmt::format(
                 "{} gets the same restart command as {}, so the command could restart the wrong "
-                "broker; tell them apart with {{id}}, or with {{host}} and {{port}}",
+                "node; tell them apart with {{id}}, or with {{host}} and {{port}} or {{role}}",
                 names[i], names[i == 0 ? 1 : 0]);
         }
     }
@@ -148,15 +178,25 @@ std::vector<NodeIdentity> attached_members(const DirectCluster& cluster) {
     std::vector<NodeIdentity> members;
     for (const auto& [id, broker] : cluster.brokers()) {
         members.push_back(
-            {.role = Role::kafka,
-             .id = id,
-             .name = broker_name(id),
-             .address = is_plain_host(broker.address.host) ? broker.address.host : kUnknownHost,
-             .ports = {.control = broker.address.port > 0 && broker.address.port <= UINT16_MAX
-                                      ? static_cast<std::uint16_t>(broker.address.port)
-                                      : ports::kBroker}});
+            attached_member(Role::kafka, id, broker.address.host, broker.address.port));
+    }
+    for (const auto& [id, address] : cluster.controllers()) {
+        members.push_back(attached_member(Role::controller, id, address.address, address.port));
     }
     return members;
+}
+
+void remember_members(const std::vector<NodeIdentity>& members, DirectCluster& cluster) {
+    std::vector<QuorumView::Voter> voters;
+    for (const auto& node : members) {
+        const auto host = node.address == kUnknownHost ? "" : node.address;
+        if (node.role == Role::kafka) {
+            cluster.remember({.id = node.id, .host = host, .port = node.ports.control});
+        } else {
+            voters.push_back({.id = node.id, .host = host, .port = node.ports.control});
+        }
+    }
+    cluster.learn_voters(voters);
 }
 
 std::vector<NodeIdentity> present_members(const ClusterFolder& folder,

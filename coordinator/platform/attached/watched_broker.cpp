@@ -1,160 +1,21 @@
-#include "coordinator/platform/attached/watched_broker.hpp"
-
-#include <fmt/format.h>
-#include <json/value.h>
-#include <csignal>
-#include "common/base/files.hpp"
-#include "common/base/json.hpp"
+// Reports the state of a broker from what it answers on its listener.
 #include "common/kafka/broker_questions.hpp"
-#include "common/net/blocking.hpp"
-#include "common/net/pause.hpp"
 #include "coordinator/agents/broker_channel.hpp"
-#include "coordinator/model/agentless_errors.hpp"
-#include "coordinator/platform/attached/attachment.hpp"
-#include "coordinator/platform/attached/command_processes.hpp"
-#include "coordinator/platform/local/processes.hpp"
+#include "coordinator/direct/broker_version.hpp"
+#include "coordinator/platform/attached/watched_node.hpp"
 
 namespace ballast::coordinator {
 namespace {
 
 using boost::asio::awaitable;
 
-std::filesystem::path restart_file(const ClusterFolder& folder, std::int32_t id,
-                                   std::string_view extension) {
-    return folder.coordinator().root / fmt::format("restart-{}.{}", broker_name(id), extension);
-}
-
-void take_restart(AttachedBrokers& all, std::int32_t id, const BrokerRestart& restart) {
-    all.state->running_restarts.erase(all.brokers[id].restart.command_id);
-    all.state->failed_restarts.erase(std::exchange(all.brokers[id].restart, restart).command_id);
-    if (!restart.failure.empty()) {
-        all.state->failed_restarts[restart.command_id] =
-            fmt::format("{} {}: {}{}", broker_name(id),
-                        restart.has_left() ? "was stopped, but its restart did not complete"
-                                           : "was not restarted",
-                        restart.failure,
-                        restart.process.pid == 0
-                            ? ""
-                            : "; its output is in " + restart_file(all.folder, id, "log").string());
-    }
-}
-
-awaitable<Result<void>> record_restart(AttachedBrokers& all, std::int32_t id,
-                                       BrokerRestart restart) {
-    take_restart(all, id, restart);
-    co_return co_await run_blocking(all.disk, [&] {
-        return write_file_durably(restart_file(all.folder, id, "json"), restart_to_json(restart),
-                                  kPrivateFile);
-    });
-}
-
-// Returns whether the command has ended.
-awaitable<bool> end_command(AttachedBrokers& all, ProcessIdentity command) {
-    std::vector<ProcessIdentity> processes;
-    for (const int signal : {SIGTERM, SIGKILL}) {
-        const auto found = co_await run_blocking(all.disk, [&] {
-            return Result<std::vector<ProcessIdentity>>(processes_of_command(command));
-        });
-        std::ranges::copy(found.value_or(std::vector<ProcessIdentity>()),
-                          std::back_inserter(processes));
-        signal_processes(processes, signal);
-        for (int i = 0; i < 50 && signal_processes(processes, 0); ++i) {
-            co_await async_pause(std::chrono::milliseconds{100});
-        }
-    }
-    co_return SystemProcesses().ended(command).has_value() ||
-        identify_process(command.pid) != command;
-}
-
-// The command outlives a killed coordinator, because stopping it could leave the broker down.
-Result<ProcessIdentity> launch_restart(const ClusterFolder& folder, const DirectCluster& cluster,
-                                       std::int32_t id) {
-    TRY(const auto attachment, read_attachment(folder));
-    // The command or an advertised address may have changed since the roll was planned.
-    if (const auto reasons =
-            ambiguous_restarts(attachment.restart_command, present_members(folder, cluster));
-        reasons.contains(broker_name(id))) {
-        return fail(ErrorKind::refused, reasons.at(broker_name(id)));
-    }
-    const auto broker = cluster.broker(id).address;
-    TRY(auto arguments, restart_arguments(attachment.restart_command, broker));
-    arguments.insert(arguments.begin(),
-                     {"/usr/bin/env", "--chdir", attachment.connection.directory, "--"});
-    return SystemProcesses().start_detached(arguments, restart_file(folder, broker.id, "log"));
-}
-
-class WatchedBroker final : public agent_api::Agent {
+class WatchedBroker final : public WatchedNodeAgent {
   public:
-    WatchedBroker(AttachedBrokers& all, std::string cluster, std::int32_t id)
-        : all_(all),
-          own_(all.brokers[id]),
-          cluster_(std::move(cluster)),
-          id_(id),
-          relay_(all.cluster, id) {}
-
-    awaitable<Result<std::string>> ask(http::ClientRequest request,
-                                       std::chrono::milliseconds limit) override {
-        if (request.target == "/v1/node") {
-            co_return co_await report(limit);
-        }
-        if (request.target != "/v1/canary" && request.target != "/v1/commands") {
-            co_return co_await relay_.ask(std::move(request), limit);
-        }
-        if (!all_.state->allows_changes) {
-            co_return attached_read_only();
-        }
-        if (request.target == "/v1/canary") {
-            all_.canary.renew();
-            co_return "{}";
-        }
-        CO_TRY(const auto command, agent_api::parse_command(request.body));
-        own_.epoch = command.epoch.value_or(own_.epoch);
-        if (command.verb == agent_api::Verb::restart) {
-            CO_TRY_VOID(co_await restart(command.id));
-        } else if (command.verb != agent_api::Verb::claim) {
-            co_return needs_agents();
-        }
-        co_return to_json(agent_api::to_json_value(
-            {.id = command.id, .verb = std::string(to_string(command.verb)), .state = "accepted"},
-            Json::objectValue));
-    }
+    using WatchedNodeAgent::WatchedNodeAgent;
 
   private:
-    AttachedBrokers& all_;
-    AttachedBrokers::Broker& own_;
-    std::string cluster_;
-    std::int32_t id_;
-    DirectAgent relay_;
-    SystemClock clock_;
-
-    awaitable<Result<void>> record(BrokerRestart restart) {
-        return record_restart(all_, id_, std::move(restart));
-    }
-
-    // It is recorded before it runs, so that no command runs twice.
-    awaitable<Result<void>> restart(std::string command) {
-        if (own_.restart.command_id == command) {
-            co_return Result<void>();
-        }
-        if (own_.restart.is_active) {
-            co_return fail(ErrorKind::refused, "its previous restart has not finished");
-        }
-        own_.is_busy = true;
-        own_.command_ended.reset();
-        own_.serving_since_cancel.reset();
-        const auto recorded = co_await record(
-            {.command_id = command, .incarnation = own_.restart.incarnation, .is_active = true});
-        const auto process = co_await run_blocking(all_.disk, [&]() -> Result<ProcessIdentity> {
-            TRY_VOID(recorded);
-            return launch_restart(all_.folder, *all_.cluster, id_);
-        });
-        auto launched = own_.restart;
-        launched.process = process.value_or(ProcessIdentity());
-        launched.is_active = process.has_value();
-        launched.failure = process ? "" : process.error().message;
-        own_.is_busy = false;
-        co_return co_await record(std::move(launched));
-    }
+    std::string version_;
+    SteadyTime version_due_{};
 
     awaitable<Result<void>> probe(std::chrono::milliseconds limit) {
         BrokerChannel channel(relay_);
@@ -162,125 +23,57 @@ class WatchedBroker final : public agent_api::Agent {
         CO_TRY_VOID(co_await exchange.negotiate({.time = limit}));
         CO_TRY(const auto metadata, co_await kafka::ask_metadata(exchange, {}, {.time = limit}));
         all_.state->uses_zookeeper = !exchange.version(kafka::ApiKey::describe_quorum);
-        co_return all_.cluster->learn(metadata);
+        all_.state->features = exchange.api_versions().features;
+        CO_TRY_VOID(all_.cluster->learn(metadata));
+        if (own_.restart.is_active || clock_.steady() >= version_due_) {
+            const auto version = co_await read_broker_version(exchange, node_.id, {.time = limit});
+            if (!version && version.error().kind != ErrorKind::refused) {
+                co_return std::unexpected(version.error());
+            }
+            version_ = version.value_or("");
+            version_due_ = clock_.steady() + std::chrono::seconds{10};
+        }
+        co_return Result<void>();
     }
 
-    awaitable<void> follow(Presence presence) {
-        if (!own_.restart.is_active || own_.is_busy) {
-            co_return;
-        }
-        if (presence != Presence::serves) {
-            own_.serving_since_cancel.reset();
-        }
-        const auto& process = own_.restart.process;
-        RestartObservation seen{.presence = presence};
-        if (!own_.command_ended) {
-            const bool is_gone = identify_process(process.pid) != process;
-            seen.exit_status = process.pid == 0 ? std::nullopt : SystemProcesses().ended(process);
-            own_.command_ended =
-                is_gone || seen.exit_status ? std::optional(clock_.steady()) : std::nullopt;
-        }
-        if (own_.command_ended) {
-            seen.since_exit = clock_.steady() - *own_.command_ended;
-            all_.state->running_restarts.erase(own_.restart.command_id);
-        } else {
-            all_.state->running_restarts[own_.restart.command_id] = process.pid;
-        }
-        if (auto next = follow_restart(own_.restart, seen); next != own_.restart) {
-            (void)co_await record(std::move(next));  // If this is lost, the roll halts at worst.
-        }
-    }
-
-    awaitable<Result<std::string>> report(std::chrono::milliseconds limit) {
-        if (!all_.has_connected) {
-            co_return fail(ErrorKind::unreachable, all_.connection_problem);
-        }
+    awaitable<Result<agent_api::NodeReport>> observe(std::chrono::milliseconds limit) override {
         const auto answered = co_await probe(limit);
-        const auto broker = all_.cluster->broker(id_);
+        if (!answered) {
+            version_.clear();
+            version_due_ = {};
+        }
+        const auto broker = all_.cluster->broker(node_.id);
         const bool is_gone =
             !broker.is_registered || (!answered && answered.error().code == "CONNECTION_REFUSED");
         co_await follow(is_gone ? Presence::gone : answered ? Presence::serves : Presence::unknown);
-        const auto& restart = own_.restart;
-        agent_api::NodeReport node{
-            .cluster = cluster_,
-            .name = broker_name(id_),
-            .role = "kafka",
-            .id = id_,
-            .address = broker.address.host,
-            .rack = broker.address.rack,
-            .state = node_state::kServing,
-            .intent = "running",
-            .incarnation = restart.incarnation,
-            .epoch = own_.epoch,
-            .disks = own_.disks,
-            .broker = agent_api::BrokerFigures{.offline_log_dirs = own_.offline_log_dirs},
-            .canary = all_.canary.figures(id_)};
-        if (restart.is_active) {
-            node.state = restart.has_left() ? node_state::kStarting : node_state::kDraining;
-            node.reason = own_.command_ended
-                              ? "the restart command has ended"
-                              : fmt::format("the restart command is running as process {}",
-                                            restart.process.pid);
-            node.next_step = "see " + restart_file(all_.folder, id_, "log").string();
-        } else if (!broker.is_registered && own_.lacks_listener) {
+        auto node = begin_report();
+        node.address = broker.address.host;
+        node.rack = broker.address.rack;
+        node.versions.program = version_;
+        node.disks = own_.disks;
+        node.broker = agent_api::BrokerFigures{.offline_log_dirs = own_.offline_log_dirs};
+        node.canary = all_.canary.figures(node_.id);
+        if (own_.restart.is_active) {
+            co_return node;
+        }
+        if (!broker.is_registered && own_.lacks_listener) {
             co_return fail(ErrorKind::unreachable, kLacksListener);
-        } else if (!broker.is_registered) {
+        }
+        if (!broker.is_registered) {
             node.state = node_state::kStopped;
             node.reason = kNotListed;
             node.next_step = kStartBroker;
-            node.incarnation.clear();
         } else if (!answered) {
             co_return std::unexpected(answered.error());
         }
-        if (std::exchange(own_.state, node.state) != node.state) {
-            own_.since = clock_.wall();
-        }
-        node.since = own_.since;
-        node.ready = node.state == node_state::kServing;
-        co_return to_json(agent_api::to_json_value(std::move(node)));
+        co_return node;
     }
 };
 
 }  // namespace
 
-Result<void> load_restart(AttachedBrokers& all, std::int32_t id) {
-    const auto file = restart_file(all.folder, id, "json");
-    if (std::error_code ignored; std::filesystem::exists(file, ignored)) {
-        TRY(const auto text, read_file(file));
-        TRY(const auto restart, parse_restart(text));
-        take_restart(all, id, restart);
-    }
-    return {};
-}
-
-awaitable<std::string> abandon_restart(AttachedBrokers& all, std::int32_t id, RestartOwner owner) {
-    auto& broker = all.brokers[id];
-    auto restart = broker.restart;
-    const auto now = SystemClock().steady();
-    const auto since = broker.serving_since_cancel.value_or(now);
-    broker.serving_since_cancel =
-        owner == RestartOwner::waits ? std::nullopt : std::optional(since);
-    const bool is_running = identify_process(restart.process.pid) == restart.process;
-    if (broker.is_busy || !should_abandon(restart, owner, is_running, now - since)) {
-        co_return "";
-    }
-    restart.failure = "the roll was cancelled";
-    if (is_running) {
-        broker.is_busy = true;
-        const bool has_ended = co_await end_command(all, restart.process);
-        broker.is_busy = false;
-        restart.failure += fmt::format(
-            ", and the restart command (process {}) {}", restart.process.pid,
-            has_ended ? "was ended" : "still runs; end it yourself unless it is the broker");
-    }
-    restart.is_active = false;
-    (void)co_await record_restart(all, id, restart);  // The next coordinator would do this again.
-    co_return fmt::format("{}: {}", broker_name(id), restart.failure);
-}
-
-std::unique_ptr<agent_api::Agent> watch_broker(AttachedBrokers& all, std::string cluster,
-                                               std::int32_t id) {
-    return std::make_unique<WatchedBroker>(all, std::move(cluster), id);
+std::unique_ptr<agent_api::Agent> watch_broker(AttachedNodes& all, NodeIdentity node) {
+    return std::make_unique<WatchedBroker>(all, std::move(node));
 }
 
 }  // namespace ballast::coordinator

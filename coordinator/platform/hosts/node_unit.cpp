@@ -85,6 +85,29 @@ LimitCORE=0
 WantedBy=multi-user.target
 )";
 
+constexpr const char* kAttachedUnit = R"([Unit]
+Description=Ballast: coordinator of the attached cluster {}
+Wants=network-online.target
+After=network-online.target
+RequiresMountsFor={}
+StartLimitIntervalSec=0
+
+[Service]
+Type=exec
+User={}
+ExecStart={} coordinator serve --dir {}
+WorkingDirectory=/
+# `ballast attach` and `ballast update` end the coordinator to load their changes.
+Restart=always
+RestartSec=1s
+# A restart command that is ended halfway could leave its node down.
+KillMode=process
+Environment=LC_ALL=C.UTF-8
+LimitCORE=0
+
+[Install]
+WantedBy=multi-user.target
+)";
 // systemd ignores a line that is no UTF-8.
 bool fits_in_line(std::string_view text) {
     return is_valid_utf8(text) && std::ranges::none_of(text, [](char c) {
@@ -185,6 +208,19 @@ Result<std::string> render_host_unit(const std::string& cluster,
                        quote_for_systemd(home.string(), SystemdWord::program),
                        quote_for_systemd(program.string(), SystemdWord::program),
                        quote_for_systemd(home.string()));
+}
+
+Result<std::string> render_attached_unit(const std::string& cluster, const std::string& user,
+                                         const std::filesystem::path& program,
+                                         const std::filesystem::path& folder) {
+    if (!fits_in_line(cluster + user + program.string() + folder.string())) {
+        return fail(ErrorKind::invalid,
+                    fmt::format("'{}' cannot be used in a systemd unit", folder.string()));
+    }
+    return fmt::format(kAttachedUnit, plain(cluster),
+                       quote_for_systemd(folder.string(), SystemdWord::program), plain(user),
+                       quote_for_systemd(program.string(), SystemdWord::program),
+                       quote_for_systemd(folder.string()));
 }
 
 }  // namespace ballast

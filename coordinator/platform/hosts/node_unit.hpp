@@ -32,6 +32,10 @@ Result<std::string> render_host_unit(const std::string& cluster,
                                      const std::filesystem::path& program,
                                      const std::filesystem::path& home);
 
+// The unit of an attached cluster's coordinator. Errors: as render_unit().
+Result<std::string> render_attached_unit(const std::string& cluster, const std::string& user,
+                                         const std::filesystem::path& program,
+                                         const std::filesystem::path& folder);
 // A word of ExecStart=, quoted so that systemd reads it back unchanged (systemd.service(5),
 // "Command lines": quotes, backslashes, % specifiers and $ variables, which it knows only in the
 // arguments).

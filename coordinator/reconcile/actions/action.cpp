@@ -36,7 +36,7 @@ constexpr std::array kKindActions{
 
 Result<ActionContext> make_action_context(const AdminCluster& cluster, NodePlatform& platform,
                                           const ClusterView& view) {
-    TRY(auto document, cluster.document());
+    TRY(auto document, view.agentless ? document::Document() : cluster.document());
     TRY(auto instances, platform.observe());
     return ActionContext{cluster, platform, view, std::move(document), std::move(instances)};
 }

@@ -5,8 +5,10 @@
 #include <utility>
 
 #include "common/base/json.hpp"
+#include "common/base/text.hpp"
 #include "common/document/protocol_version.hpp"
 #include "common/kafka/features.hpp"
+#include "coordinator/plan/changes/finalize_check.hpp"
 #include "coordinator/reconcile/actions/action.hpp"
 #include "coordinator/reconcile/finalize_stages.hpp"
 
@@ -56,6 +58,9 @@ bool is_final_refusal(const Error& error) {
 
 Result<ActionReport> raise_features(const ActionContext& context, const Operation& operation,
                                     const Action& /*action*/) {
+    if (context.view.agentless) {  // The operation may have been paused for long.
+        TRY_VOID(version_to_finalize(context.view));
+    }
     TRY(const auto plan, plan_features(context.cluster, operation.staged->goal));
     ActionReport report;
     for (const auto& feature : plan.to_raise) {
@@ -81,6 +86,30 @@ Result<ActionReport> raise_features(const ActionContext& context, const Operatio
     return report;
 }
 
+// The protocol version of an attached cluster is in files that only the user can change.
+std::unexpected<Error> manual_finalize_step(const ActionContext& context,
+                                            const std::string& minor) {
+    const auto& brokers = context.cluster.nodes;
+    const auto protocols = read_from_brokers(context, brokers, document::kProtocolKey);
+    std::vector<std::string> behind;
+    for (std::size_t i = 0; i < protocols.size(); ++i) {
+        if (document::minor_version(protocols[i].value_or("")) != minor) {
+            behind.push_back(brokers[i].name);
+        }
+    }
+    if (behind.empty()) {
+        return fail(ErrorKind::refused,
+                    fmt::format("all brokers already use the protocol of Kafka {}", minor),
+                    "NOTHING_TO_DO");
+    }
+    return fail(ErrorKind::refused,
+                fmt::format("all brokers run Kafka {0} and are in sync, but with ZooKeeper the "
+                            "last step is yours: set {1}={0} in server.properties of {2}, and run "
+                            "`ballast roll`. Kafka cannot be downgraded afterwards",
+                            minor, document::kProtocolKey, join(behind, ", ")),
+                "MANUAL_STEP");
+}
+
 }  // namespace
 
 std::vector<ActionRow> finalize_actions() {
@@ -94,7 +123,12 @@ Result<PreparedFor<contract::FinalizeUpgrade>> prepare(const ActionContext& cont
     auto& goal = prepared.goal;
     goal.eligible_leaders = request.eligible_leaders.value_or(false);
     goal.step = document::minor_version(context.document.kafka.version);
-    if (has_zookeeper(context.document)) {
+    if (const auto& attached = context.view.agentless) {
+        TRY(goal.step, version_to_finalize(context.view));
+        if (attached->uses_zookeeper) {
+            return manual_finalize_step(context, goal.step);
+        }
+    } else if (has_zookeeper(context.document)) {
         return fail(ErrorKind::refused,
                     fmt::format("a cluster that uses ZooKeeper has no feature levels to raise; run "
                                 "`ballast upgrade finalize`, or apply a configuration in which "

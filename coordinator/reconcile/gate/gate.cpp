@@ -13,6 +13,7 @@
 #include "coordinator/reconcile/gate/migration_gate.hpp"
 #include "coordinator/reconcile/gate/rebalance_gate.hpp"
 #include "coordinator/reconcile/gate/staged_gate.hpp"
+#include "coordinator/reconcile/gate/version_change.hpp"
 #include "coordinator/reconcile/irreversible.hpp"
 
 namespace ballast::coordinator {
@@ -97,11 +98,13 @@ net::awaitable<Gated<Operation>> settle_and_begin(GateParts& parts, OperationReq
         CO_TRY(wanted, co_await settle_migration(parts, std::move(wanted)));
     } else if (kind == OperationKind::rebalance) {
         CO_TRY(wanted, co_await settle_rebalance(parts, std::move(wanted)));
+    } else if (!wanted.work.options.kafka_version.empty()) {
+        CO_TRY(wanted, co_await settle_upgrade_roll(parts, std::move(wanted)));
     } else if (kind == OperationKind::drain && parts.disk_use) {
         CO_TRY_VOID(co_await check_cordons(parts, wanted.work.options.nodes));
     }
     if (wanted.staged || kind == OperationKind::migrate) {
-        const auto present = co_await parts.document();
+        const auto present = co_await document_for_stages(parts);
         if (const auto may = present ? check_reversible_or_accepted(wanted, *present)
                                      : std::unexpected(present.error());
             !may) {

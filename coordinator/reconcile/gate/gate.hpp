@@ -52,6 +52,8 @@ struct GateParts {
     std::function<agent_api::Agent*(const std::string& node)> agent = {};
     Administer administer = {};
     NodePlatform* nodes = nullptr;  // only for use within AdminWork
+    // It examines an attached cluster. Errors: unreachable.
+    std::function<boost::asio::awaitable<Result<UpgradeCheck>>(RollOptions)> check_upgrade = {};
 };
 
 template <class T>

@@ -39,6 +39,10 @@ net::awaitable<Result<void>> check_later_stages(GateParts& parts, const Operatio
 
 }  // namespace
 
+net::awaitable<Result<document::Document>> document_for_stages(GateParts& parts) {
+    co_return parts.view() && parts.view()->agentless ? document::Document()
+                                                      : co_await parts.document();
+}
 net::awaitable<Result<void>> with_action_context(GateParts& parts,
                                                  std::function<void(const ActionContext&)> work) {
     const ClusterView view = *parts.view();
@@ -63,7 +67,10 @@ net::awaitable<Result<StagedPlan>> plan_staged(GateParts& parts, OperationReques
     co_await parts.catch_up();
     StagedPlan plan;
     plan.prepared.details = Json::objectValue;
-    const auto may = check_may_act(wanted.work.kind, *parts.view());
+    auto may = check_may_act(wanted.work.kind, *parts.view());
+    if (!may && may.error().code == "READ_ONLY") {
+        may = {};  // A plan only reads.
+    }
     if (const auto may_begin = may ? check_agent_versions(wanted.work.kind, *parts.view()) : may;
         !may_begin) {
         plan.prepared.refusal = may_begin.error();

@@ -6,6 +6,9 @@
 
 namespace ballast::coordinator {
 
+// An attached cluster has no configuration, and the stages that run there need none.
+boost::asio::awaitable<Result<document::Document>> document_for_stages(GateParts& parts);
+
 struct StagedPlan {
     PreparedGoal prepared;
     NodeControl control = NodeControl::coordinator;

@@ -9,6 +9,7 @@
 
 #include "common/base/text.hpp"
 #include "common/cluster/roles.hpp"
+#include "common/document/protocol_version.hpp"
 #include "coordinator/agents/client_software.hpp"
 #include "coordinator/agents/version_facts.hpp"
 #include "coordinator/plan/changes/outdated_clients.hpp"
@@ -153,6 +154,56 @@ net::awaitable<std::vector<std::string>> find_clients_cut_off(GateParts& parts,
     co_return lines;
 }
 
+net::awaitable<Result<UpgradeCheck>> check_upgrade_roll(GateParts& parts, RollOptions options) {
+    const auto& version = options.kafka_version;
+    if (version.empty()) {
+        co_return UpgradeCheck();
+    }
+    if (!parts.view() || !parts.view()->agentless) {
+        co_return fail(ErrorKind::invalid,
+                       "/kafka_version: is only for an attached cluster; apply a configuration "
+                       "with another kafka.version");
+    }
+    const auto numbers = split(version, '.');
+    const auto is_number = [](std::string_view part) {
+        return !part.empty() && part.size() <= 4 && std::ranges::all_of(part, is_digit);
+    };
+    const auto minor = document::minor_version(version);
+    if (numbers.size() != 3 || !std::ranges::all_of(numbers, is_number) || minor.size() != 3 ||
+        document::is_older_minor(minor, "2.8") || minor == "2.9" ||
+        document::is_older_minor(kafka::kNewestRelease, minor)) {
+        co_return fail(ErrorKind::invalid,
+                       fmt::format("the version must have three parts, like 3.9.2, and be of Kafka "
+                                   "2.8 to {}, which Ballast can check",
+                                   kafka::kNewestRelease));
+    }
+    co_return co_await parts.check_upgrade(std::move(options));
+}
+
+net::awaitable<Gated<OperationRequest>> settle_upgrade_roll(GateParts& parts,
+                                                            OperationRequest request) {
+    // The operation in the way is often the cause of any other refusal, so it is reported first.
+    if (const auto* const other = parts.operations.book().obstacle_to(request);
+        other != nullptr && !request.supersede) {
+        co_return std::unexpected(refusal_by(*other));
+    }
+    auto check = co_await check_upgrade_roll(parts, request.work.options);
+    if (!check) {
+        co_return refused(check.error());
+    }
+    if (!check->blockers.empty()) {
+        const auto& first = check->blockers.front();
+        if (first.code == "NOTHING_TO_DO") {
+            co_return refused({ErrorKind::refused, first.message, first.code});
+        }
+        co_return refused({ErrorKind::refused, "the upgrade was not started",
+                           first.unknown ? "NOT_KNOWN" : first.code},
+                          check->blockers);
+    }
+    request.work.options.nodes = std::move(check->nodes);
+    request.warning = join(check->notes, "; ");
+    co_return request;
+}
 net::awaitable<std::vector<std::string>> find_missing_installations(GateParts& parts,
                                                                     std::string version) {
     std::vector<std::string> lines;

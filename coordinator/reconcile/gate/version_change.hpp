@@ -26,6 +26,12 @@ boost::asio::awaitable<std::vector<std::string>> find_clients_cut_off(GateParts&
                                                                       document::Document from,
                                                                       document::Document to);
 
+// The result is empty unless the roll upgrades an attached cluster. Errors: invalid, unreachable.
+boost::asio::awaitable<Result<UpgradeCheck>> check_upgrade_roll(GateParts& parts,
+                                                                RollOptions options);
+// Lets such a roll restart the nodes that still need it, unless a check refuses it.
+boost::asio::awaitable<Gated<OperationRequest>> settle_upgrade_roll(GateParts& parts,
+                                                                    OperationRequest request);
 // One line for each group of nodes that lacks this version. Nodes that do not answer are left out:
 // each node checks again before it stops.
 boost::asio::awaitable<std::vector<std::string>> find_missing_installations(GateParts& parts,

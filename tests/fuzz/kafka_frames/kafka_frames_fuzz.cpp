@@ -188,6 +188,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
             break;
         case 36:
             static_cast<void>(decode_describe_controllers(frame));
+            static_cast<void>(decode_may_alter_cluster(frame));
             break;
         case 37:
             static_cast<void>(decode_describe_producers(frame));

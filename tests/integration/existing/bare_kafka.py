@@ -1,12 +1,14 @@
 #!/usr/bin/env python3
 """Kafka clusters started from Kafka's own jars and a plain server.properties, without Ballast.
 
-As a program, `bare_kafka.py DIRECTORY ID` restarts one broker, as `systemctl restart` would.
+As a program, `bare_kafka.py DIRECTORY ID [HOST [VERSION]]` restarts one node, as `systemctl restart`
+would, with another version of Kafka if one is given.
 """
 
 import json
 import os
 import pathlib
+import re
 import select
 import signal
 import socket
@@ -169,4 +171,7 @@ if __name__ == "__main__":
     with open(directory / "restarts", "a") as record:
         print(*sys.argv[2:], file=record)
     stop(directory, number)
+    if len(sys.argv) > 4:
+        saved = directory / f"{number}.command"
+        saved.write_text(re.sub(r"ballast/kafka/[\d.]+", f"ballast/kafka/{sys.argv[4]}", saved.read_text()))
     start(directory, number)

@@ -1,5 +1,8 @@
 """What the tests of `doctor` and `attach` share."""
 
+import collections
+import contextlib
+import itertools
 import json
 import os
 import pathlib
@@ -19,6 +22,7 @@ AUTHORIZER = {
     "super.users": "User:ANONYMOUS;User:admin;User:CN=localhost",
     "inter.broker.listener.name": "PEERS",
 }
+FILLER = b"x" * 1000 + b"\n"
 INNER_LISTENERS = "RAFT://localhost:1910{n},PEERS://localhost:1920{n}"
 
 
@@ -27,6 +31,8 @@ def codes(findings):
 
 
 class ExistingCluster(unittest.TestCase):
+    nodes = 3
+
     def prepare(self, version, first_id, count=3):
         warnings.simplefilter("ignore", ResourceWarning)  # Brokers are stopped by their pid files.
         # A rule objects to log directories below /tmp.
@@ -75,8 +81,8 @@ class ExistingCluster(unittest.TestCase):
 
     def wait_until_healthy(self):
         wait_for(
-            "three brokers are healthy",
-            lambda: self.ask("health").get("verdict") == "OK" and len(self.ask("top")["nodes"]) == 3,
+            "all nodes are healthy",
+            lambda: self.ask("health").get("verdict") == "OK" and len(self.ask("top")["nodes"]) == self.nodes,
         )
 
     def attach_and_fill(self, properties=None):
@@ -87,3 +93,54 @@ class ExistingCluster(unittest.TestCase):
         for topic in ["orders", *(f"topic-{i}" for i in range(24))]:
             self.ballast("topic", "create", topic, "--partitions", 3)
         self.wait_until_healthy()
+
+    @contextlib.contextmanager
+    def load(self, title, topic, login=None):
+        """Kafka's own producer writes numbers, and kcat reads them back."""
+        settings = {"retries": 1000, "enable.idempotence": "true"}
+        options = []
+        if login:
+            sasl = {"security.protocol": "SASL_PLAINTEXT", "sasl.mechanism": "PLAIN"}
+            settings |= sasl | {"sasl.jaas.config": f'{PLAIN} username="{login}" password="s3cret";'}
+            sasl |= {"sasl.username": login, "sasl.password": "s3cret"}
+            options = [f"-X{key}={value}" for key, value in sasl.items()]
+        config = bare_kafka.write_properties(self.folder / "producer", settings)
+        log = self.folder / f"{topic}.log"
+        bare_kafka.start(
+            self.folder,
+            topic,
+            self.kafka.tool(
+                "org.apache.kafka.tools.VerifiableProducer",
+                "--topic",
+                topic,
+                "--throughput",
+                50,
+                "--repeating-keys",
+                60,
+                "--producer.config",
+                config,
+            ),
+        )
+        wait_for("the producer writes", lambda: "producer_send_success" in log.read_text())
+        harm = {}
+        yield harm
+        self.wait_until_healthy()
+        bare_kafka.stop(self.folder, topic)
+        events = [json.loads(line) for line in log.read_text().splitlines() if line.startswith("{")]
+        acknowledged = [event for event in events if event["name"] == "producer_send_success"]
+        read = collections.Counter(
+            subprocess.check_output(
+                ["kcat", "-C", "-q", "-e", "-b", self.kafka.bootstrap, "-t", topic, *options], text=True, timeout=60
+            ).split()
+        )
+        del read[FILLER.decode().strip()]
+        harm.update(
+            failed=sum(
+                one["name"] == "producer_send_error" and "close" not in one["message"] for one in events
+            ),
+            lost=sum(event["value"] not in read for event in acknowledged),
+            duplicated=read.total() - len(read),
+        )
+        times = [[event["timestamp"] for event in acknowledged if event["partition"] == n] for n in range(3)]
+        stall = max(after - before for one in times for before, after in itertools.pairwise(one))
+        print(f"{title}: {len(acknowledged)} records, {harm}, longest stall {stall} ms")

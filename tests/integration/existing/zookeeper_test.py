@@ -2,9 +2,6 @@
 """`doctor` and `attach` on Kafka 2.8 with ZooKeeper and a chroot."""
 
 import collections
-import contextlib
-import itertools
-import json
 import os
 import re
 import signal
@@ -13,9 +10,8 @@ import unittest
 
 import bare_kafka
 from bare_kafka import wait_for
-from fixture import ExistingCluster, codes
+from fixture import FILLER, ExistingCluster, codes
 
-FILLER = b"x" * 1000 + b"\n"
 FAULTS = {
     "SINGLE_REPLICA": ["--replication-factor", "1", "--config", "min.insync.replicas=1"],
     "MIN_ISR_TOO_HIGH": ["--config", "min.insync.replicas=3"],
@@ -26,52 +22,6 @@ FAULTS = {
 
 
 class WithZooKeeper(ExistingCluster):
-    @contextlib.contextmanager
-    def load(self, title, topic):
-        """Kafka's own producer writes numbers, and kcat reads them back."""
-        config = bare_kafka.write_properties(
-            self.folder / "producer", {"retries": 1000, "enable.idempotence": "true"}
-        )
-        log = self.folder / f"{topic}.log"
-        bare_kafka.start(
-            self.folder,
-            topic,
-            self.kafka.tool(
-                "org.apache.kafka.tools.VerifiableProducer",
-                "--topic",
-                topic,
-                "--throughput",
-                50,
-                "--repeating-keys",
-                60,
-                "--producer.config",
-                config,
-            ),
-        )
-        wait_for("the producer writes", lambda: "producer_send_success" in log.read_text())
-        harm = {}
-        yield harm
-        self.wait_until_healthy()
-        bare_kafka.stop(self.folder, topic)
-        events = [json.loads(line) for line in log.read_text().splitlines() if line.startswith("{")]
-        acknowledged = [event for event in events if event["name"] == "producer_send_success"]
-        read = collections.Counter(
-            subprocess.check_output(
-                ["kcat", "-C", "-q", "-e", "-b", self.kafka.bootstrap, "-t", topic], text=True, timeout=60
-            ).split()
-        )
-        del read[FILLER.decode().strip()]
-        harm.update(
-            failed=sum(
-                one["name"] == "producer_send_error" and "close" not in one["message"] for one in events
-            ),
-            lost=sum(event["value"] not in read for event in acknowledged),
-            duplicated=read.total() - len(read),
-        )
-        times = [[event["timestamp"] for event in acknowledged if event["partition"] == n] for n in range(3)]
-        stall = max(after - before for one in times for before, after in itertools.pairwise(one))
-        print(f"{title}: {len(acknowledged)} records, {harm}, longest stall {stall} ms")
-
     def kill_coordinator(self):
         pattern = f"^[^ ]*ballast-coordinator .*{self.folder}"
         os.kill(int(subprocess.check_output(["pgrep", "-f", pattern]).split()[0]), signal.SIGKILL)
@@ -103,7 +53,7 @@ class WithZooKeeper(ExistingCluster):
         )
         self.assertEqual([broker["may_stop"] for broker in report["brokers"]], ["no"] * 3)
         self.assertEqual([group["lag"] for group in report["groups"]], [500] * 24)
-        self.assertEqual(codes(report["upgrade_blockers"]), {"USES_ZOOKEEPER", "PROTOCOL_TOO_OLD"})
+        self.assertEqual(codes(report["upgrade_blockers"]), {"USES_ZOOKEEPER", "PROTOCOL_TOO_OLD", "PROTOCOL_NOT_PINNED"})
         self.ballast("roll", "--restart-command", self.restart, code=4, says="MIN_ISR_TOO_HIGH")
         self.throttle("--delete-config", "leader.replication.throttled.rate")
         for code in FAULTS:
@@ -173,6 +123,25 @@ class WithZooKeeper(ExistingCluster):
         self.kill_coordinator()
         self.ballast("operations", "watch")
 
+    def set_protocol(self, version):
+        for broker in self.kafka.ids:
+            with open(self.folder / f"{broker}.properties", "a") as file:
+                print(f"inter.broker.protocol.version={version}", file=file)
+        self.ballast("roll", "--wait")
+
+    def upgrade(self):
+        command = ["upgrade", "--restart-command", self.restart + " {version}", "--wait", "--to"]
+        self.ballast(*command, "3.9.2", code=4, says="PROTOCOL_NOT_PINNED")
+        self.set_protocol("2.8")
+        self.ballast(*command, "4.4.0", code=4, says="USES_ZOOKEEPER")
+        self.assertEqual([node["version"] for node in self.ask("status")["nodes"]], ["2.8"] * 3)
+        print(self.ballast(*command, "3.9.2", says="ZooKeeper servers; that stays your job"))
+        self.assertEqual([node["version"] for node in self.doctor()["brokers"]], ["3.9"] * 3)
+        self.ballast("upgrade", "finalize", code=4, says="set inter.broker.protocol.version=3.9")
+        self.set_protocol("3.9")
+        self.ballast("upgrade", "finalize", says="already use the protocol of Kafka 3.9")
+        self.ballast(*command, "3.8.1", code=4, says="ALREADY_FINALIZED")
+
     def test_doctor_and_attach(self):
         self.prepare("2.8.2", 1)
         self.kafka.start(
@@ -211,6 +180,10 @@ class WithZooKeeper(ExistingCluster):
             for n, broker in enumerate(self.kafka.ids):
                 subprocess.run([bare_kafka.__file__, self.folder, str(broker)], check=True)
                 wait_for("the broker listens", lambda n=n: bare_kafka.is_listening(19000 + n))
+        self.wait_until_healthy()
+        with self.load("Ballast's upgrade", "topic-3") as harm:
+            self.upgrade()
+        self.assertEqual(harm, {"failed": 0, "lost": 0, "duplicated": 0})
         self.ballast("detach", "prod")
         self.assertFalse((self.folder / "ballast/prod").exists())
         wait_for("the canary topic is gone", lambda: self.doctor()["topics"] == 27)

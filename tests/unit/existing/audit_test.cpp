@@ -42,6 +42,9 @@ std::set<std::string> rules_broken_by(const Fault& fault, bool uses_zookeeper = 
     for (auto& broker : facts.view.kafka.brokers) {
         broker.port += broker.id;
     }
+    for (auto& broker : facts.view.nodes) {
+        broker.version = "3.9";
+    }
     for (const auto& step :
          {partition_is(2, {0, 1, 2}, {0, 1, 2}),
           broker_has("listeners", "APPS://:9093,LOCAL://127.0.0.1:9092"),
@@ -84,7 +87,10 @@ const std::map<std::string, Fault> kFaults{
     {"MIN_ISR_ONE", partition_is(1, {0, 1, 2}, {0, 1, 2})},
     {"LEADERS_NOT_PREFERRED", partition_is(2, {0, 1, 2}, {1, 0, 2})},
     {"UNCLEAN_ELECTION", topic_has("unclean.leader.election.enable", "true")},
-    {"TINY_SEGMENTS", topic_has("segment.bytes", "1024")},
+    {"TINY_SEGMENTS", topic_has("segment.ms", "1000")},
+    {"SETTING_REFUSED", broker_has("log.segment.bytes", "1024")},
+    {"MIGRATION_UNFINISHED", broker_has("zookeeper.metadata.migration.enable", "true")},
+    {"REMOVED_TOPIC_SETTINGS", topic_has("message.downconversion.enable", "false")},
     {"UNLIMITED_RETENTION", topic_has("retention.ms", "-1")},
     {"INTERNAL_TOPIC_EXPIRES",
      [](AuditFacts& facts) {
@@ -142,14 +148,18 @@ const std::map<std::string, Fault> kFaults{
     {"ZOOKEEPER_AUTHORIZER",
      broker_has("authorizer.class.name", "kafka.security.authorizer.AclAuthorizer")},
     {"CONTROL_PLANE_LISTENER", broker_has("control.plane.listener.name", "APPS")},
-    {"OLD_MESSAGE_FORMAT", topic_has("message.format.version", "0.10.2-IV0")},
+    {"OLD_MESSAGE_FORMAT",
+     [](AuditFacts& facts) {
+         facts.topics["orders"].values["message.format.version"] = "0.10.2-IV0";
+     }},
     {"METADATA_VERSION_TOO_OLD", [](AuditFacts& facts) { facts.features[0].level = 6; }},
     {"REMOVED_SETTINGS", broker_has("inter.broker.protocol.version", "3.9")},
 };
 const std::map<std::string, Fault> kZooKeeperFaults{
     {"USES_ZOOKEEPER", broker_has("inter.broker.protocol.version", "3.9-IV0")},
     {"PROTOCOL_TOO_OLD", broker_has("inter.broker.protocol.version", "2.8-IV1")},
-    {"GENERATED_BROKER_ID", broker_has("broker.id", "-1")},
+    {"PROTOCOL_NOT_PINNED", [](AuditFacts& facts) { facts.view.nodes[0].version = "3.8"; }},
+    {"GENERATED_BROKER_ID", [](AuditFacts& facts) { facts.brokers[0].changed.erase("broker.id"); }},
     {"POLICY_PLUGINS", broker_has("create.topic.policy.class.name", "org.example.Policy")},
 };
 
@@ -160,8 +170,10 @@ TEST(Audit, EachFaultBreaksItsRuleAndNoOther) {
     for (const auto& [code, fault] : kZooKeeperFaults) {
         EXPECT_EQ(rules_broken_by(fault, true), (std::set<std::string>{code, "USES_ZOOKEEPER"}));
     }
-    // MIN_ISR_ABOVE_REPLICAS never comes alone, and has its own test.
-    EXPECT_EQ(kFaults.size() + kZooKeeperFaults.size() + 1,
+    EXPECT_THAT(rules_broken_by(topic_has("segment.bytes", "1024")),
+                testing::ElementsAre("SEGMENTS_TOO_SMALL", "TINY_SEGMENTS"));
+    // That rule and MIN_ISR_ABOVE_REPLICAS never come alone, and the latter has its own test.
+    EXPECT_EQ(kFaults.size() + kZooKeeperFaults.size() + 2,
               audit_rules().size() + upgrade_rules().size());
 }
 
@@ -248,7 +260,7 @@ TEST(Audit, TheReferencePageListsEveryRule) {
         "# Rules of `ballast doctor`\n\nThis page is generated from the rules. To update it, run "
         "`BALLAST_UPDATE_DOCS=1 tests/run --unit existing_unit`.\n";
     for (const auto& [title, rules] :
-         {std::pair("Audit", audit_rules()), std::pair("KRaft and Kafka 4", upgrade_rules())}) {
+         {std::pair("Audit", audit_rules()), std::pair("Upgrades and KRaft", upgrade_rules())}) {
         page += fmt::format("\n## {}\n\n| Code | Severity | Reason | Remedy |\n|---|---|---|---|\n",
                             title);
         for (const auto& rule : rules) {

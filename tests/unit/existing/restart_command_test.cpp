@@ -6,8 +6,8 @@
 #include <csignal>
 #include "coordinator/operations/journal/operation_book.hpp"
 #include "coordinator/platform/attached/attachment.hpp"
-#include "coordinator/platform/attached/broker_restart.hpp"
 #include "coordinator/platform/attached/command_processes.hpp"
+#include "coordinator/platform/attached/node_restart.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -16,15 +16,15 @@ TEST(RestartCommand, GetsOnlyPlainHostNamesAsArguments) {
     const auto command =
         parse_restart_command("ssh admin@{host} 'systemctl restart kafka@{id}'").value();
     EXPECT_THAT(
-        restart_arguments(command, {.id = 7, .host = "k-1.example.org"}).value(),
+        restart_arguments(command, {.id = 7, .address = "k-1.example.org"}).value(),
         ::testing::ElementsAre("ssh", "admin@k-1.example.org", "systemctl restart kafka@7"));
-    EXPECT_TRUE(restart_arguments(command, {.host = "fd00::1"}));
+    EXPECT_TRUE(restart_arguments(command, {.address = "fd00::1"}));
     for (const auto* const host :
          {"", "-oProxyCommand", "a b", "a;b", "$(a)", "a\n", "fe80::1%`a`", "{id}"}) {
-        EXPECT_FALSE(restart_arguments(command, {.host = host})) << host;
+        EXPECT_FALSE(restart_arguments(command, {.address = host})) << host;
     }
-    for (const auto* const text :
-         {"", "restart-all", "{host} now", "stop {id} && start {id}", "ssh '{host}"}) {
+    for (const auto* const text : {"", "restart-all", "{host} now", "stop {id} && start {id}",
+                                   "switch {id} {version}", "ssh '{host}"}) {
         EXPECT_FALSE(parse_restart_command(text)) << text;
     }
 }
@@ -44,10 +44,27 @@ TEST(RestartCommand, MustDifferForEachBroker) {
     EXPECT_TRUE(refused("restart {id}").empty());
 }
 
+TEST(RestartCommand, MustDifferForAControllerOnTheHostOfABroker) {
+    const std::vector<NodeIdentity> members{
+        {.id = 1, .name = "kafka-1", .address = "a"},
+        {.role = Role::controller, .id = 101, .name = "controller-101", .address = "a"}};
+    EXPECT_EQ(ambiguous_restarts({"restart", "{host}"}, members).size(), 2U);
+    EXPECT_TRUE(ambiguous_restarts({"restart", "{host}", "{role}"}, members).empty());
+}
+
+TEST(RestartCommand, OfAnUpgradeRunsOnlyForItsVersion) {
+    const Attachment attachment{.restart_command = {"restart"},
+                                .upgrade_version = "4.2.1",
+                                .upgrade_command = {"switch", "{version}"}};
+    EXPECT_THAT(attachment.command_for("4.2.1"), ::testing::ElementsAre("switch", "4.2.1"));
+    EXPECT_THAT(attachment.command_for("4.4.0"), ::testing::ElementsAre("restart"));
+    EXPECT_THAT(attachment.command_for(""), ::testing::ElementsAre("restart"));
+}
+
 TEST(RestartCommand, IsEndedByACancelButNotInTheMiddleOfARestart) {
     using enum RestartOwner;
     using namespace std::chrono_literals;
-    BrokerRestart restart{.command_id = "roll-1", .is_active = true};
+    NodeRestart restart{.command_id = "roll-1", .is_active = true};
     EXPECT_FALSE(should_abandon(restart, waits, true, 1h));
     EXPECT_FALSE(should_abandon(restart, is_cancelling, true, 59s));
     EXPECT_TRUE(should_abandon(restart, is_cancelling, true, 60s));
@@ -90,7 +107,7 @@ TEST(RestartCommand, IsEndedWithoutAJvmThatItStarted) {
 
 // Each step is taken by another coordinator, which reads the stored state.
 std::string outcome_of(const std::vector<RestartObservation>& observations) {
-    BrokerRestart restart{.command_id = "roll-1", .is_active = true};
+    NodeRestart restart{.command_id = "roll-1", .is_active = true};
     for (const auto& seen : observations) {
         restart = follow_restart(parse_restart(restart_to_json(restart)).value(), seen);
     }

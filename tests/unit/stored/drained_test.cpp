@@ -5,7 +5,7 @@
 #include "coordinator/admin/tokens/named_tokens.hpp"
 #include "coordinator/operations/drains/draining.hpp"
 #include "coordinator/platform/attached/attachment.hpp"
-#include "coordinator/platform/attached/broker_restart.hpp"
+#include "coordinator/platform/attached/node_restart.hpp"
 #include "coordinator/store/sqlite_journal.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 #include "tests/unit/plan/clusters.hpp"

@@ -1,9 +1,12 @@
-#include "coordinator/direct/topic_rights.hpp"
+#include "coordinator/direct/login_rights.hpp"
 
 #include <fmt/format.h>
+#include "common/base/alphanumeric.hpp"
 #include "common/base/bytes.hpp"
 #include "common/base/plural.hpp"
+#include "common/base/text.hpp"
 #include "common/kafka/broker_questions.hpp"
+#include "common/kafka/describe_cluster.hpp"
 #include "coordinator/agents/broker_channel.hpp"
 #include "coordinator/agents/replica_moves.hpp"
 
@@ -53,6 +56,24 @@ boost::asio::awaitable<Result<DiskUse>> read_visible_disks(agent_api::Agent& bro
                         : fmt::format(", and Kafka hides at least {}, such as {}",
                                       counted(hidden.size(), "topic"), hidden.front().name)),
         "ACL_MISSING");
+}
+
+boost::asio::awaitable<Result<std::string>> find_missing_acl(agent_api::Agent& broker,
+                                                             std::string user,
+                                                             std::chrono::milliseconds limit) {
+    BrokerChannel channel(broker);
+    kafka::Exchange exchange(channel, "ballast");
+    CO_TRY_VOID(co_await exchange.negotiate({.time = limit}));
+    CO_TRY(const bool may_alter,
+           co_await exchange.ask(kafka::ApiKey::describe_cluster,
+                                 kafka::encode_describe_cluster_rights(),
+                                 kafka::decode_may_alter_cluster, {.time = limit}));
+    co_return may_alter ? ""
+                        : fmt::format(
+                              "the login lacks the ACL Alter on the cluster, which moves leaders "
+                              "and replicas and finalizes an upgrade; grant it with `kafka-acls.sh "
+                              "--add --allow-principal User:{} --operation Alter --cluster`",
+                              !user.empty() && is_alphanumeric_or(user, "._-@") ? user : "NAME");
 }
 
 }  // namespace ballast::coordinator

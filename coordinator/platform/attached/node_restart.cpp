@@ -1,4 +1,4 @@
-#include "coordinator/platform/attached/broker_restart.hpp"
+#include "coordinator/platform/attached/node_restart.hpp"
 
 #include <fmt/format.h>
 #include <json/value.h>
@@ -8,8 +8,16 @@
 
 namespace ballast::coordinator {
 
-BrokerRestart follow_restart(BrokerRestart restart, const RestartObservation& seen) {
-    // A command may return before the broker's controlled shutdown has ended.
+Presence controller_presence(const PortReading& port, Fetching fetching, bool has_left) {
+    if (port.state == PortState::refused ||
+        (port.state == PortState::unreachable && fetching == Fetching::no)) {
+        return Presence::gone;
+    }
+    return port.is_open() && (fetching == Fetching::yes || !has_left) ? Presence::serves
+                                                                      : Presence::unknown;
+}
+NodeRestart follow_restart(NodeRestart restart, const RestartObservation& seen) {
+    // A command may return before the node's controlled shutdown has ended.
     constexpr std::chrono::minutes kLeaves{2};
     if (!restart.is_active) {
         return restart;
@@ -21,7 +29,7 @@ BrokerRestart follow_restart(BrokerRestart restart, const RestartObservation& se
         restart.failure =
             fmt::format("the restart command exited with status {}", *seen.exit_status);
     } else if (!restart.has_left() && seen.since_exit >= kLeaves) {
-        restart.failure = "the restart command has ended, but the broker was not seen to stop";
+        restart.failure = "the restart command has ended, but the node was not seen to stop";
     }
     restart.is_active = restart.failure.empty() && !(restart.has_left() && seen.since_exit &&
                                                      seen.presence == Presence::serves);
@@ -47,20 +55,20 @@ RestartOwner owner_of(const std::string& command, const OperationBook& book, Wal
     return RestartOwner::is_cancelling;
 }
 
-bool should_abandon(const BrokerRestart& restart, RestartOwner owner, bool is_running,
+bool should_abandon(const NodeRestart& restart, RestartOwner owner, bool is_running,
                     SteadyTime::duration serving) {
     if (!restart.is_active || owner == RestartOwner::waits) {
         return false;
     }
     if (owner == RestartOwner::is_cancelling) {
-        // While the broker is down, the command may be about to start it.
+        // While the node is down, the command may be about to start it.
         return is_running && serving >= std::chrono::minutes{1};
     }
-    // A command that has succeeded may still make the broker stop.
+    // A command that has succeeded may still make the node stop.
     return is_running || restart.has_left();
 }
 
-std::string restart_to_json(const BrokerRestart& restart) {
+std::string restart_to_json(const NodeRestart& restart) {
     Json::Value root;
     root["command_id"] = restart.command_id;
     root["incarnation"] = restart.incarnation;
@@ -71,10 +79,10 @@ std::string restart_to_json(const BrokerRestart& restart) {
     return to_json(root);
 }
 
-Result<BrokerRestart> parse_restart(std::string_view text) {
+Result<NodeRestart> parse_restart(std::string_view text) {
     TRY(const auto root, parse_json(text));
     const JsonView view(root);
-    BrokerRestart restart;
+    NodeRestart restart;
     TRY(restart.command_id, view.string("command_id"));
     TRY(restart.incarnation, view.string("incarnation"));
     TRY(const auto pid, view.integer("pid"));

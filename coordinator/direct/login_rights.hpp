@@ -1,5 +1,5 @@
-// Kafka's metadata silently omits the topics that a login may not describe. A safety check on the
-// rest could give a false yes, so this finds out whether any are omitted.
+// Finds the ACLs that a login lacks. Kafka's metadata silently omits the topics that it may not
+// describe, so a safety check on the rest could give a false yes.
 #pragma once
 
 #include <set>
@@ -13,5 +13,11 @@ namespace ballast::coordinator {
 boost::asio::awaitable<Result<DiskUse>> read_visible_disks(agent_api::Agent& broker,
                                                            const std::set<std::string>& visible,
                                                            std::chrono::milliseconds limit);
+
+// Names the ACL that operations need, and the command that grants it to the user, whose name may be
+// empty. The result is empty if the login has that ACL. Errors: those of the agent.
+boost::asio::awaitable<Result<std::string>> find_missing_acl(agent_api::Agent& broker,
+                                                             std::string user,
+                                                             std::chrono::milliseconds limit);
 
 }  // namespace ballast::coordinator
