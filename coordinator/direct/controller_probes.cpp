@@ -4,6 +4,7 @@
 #include <boost/asio/this_coro.hpp>
 
 #include "common/kafka/connection.hpp"
+#include "common/kafka/migration_flag.hpp"
 #include "common/net/address.hpp"
 #include "common/net/connect.hpp"
 #include "common/net/pause.hpp"
@@ -58,8 +59,11 @@ net::awaitable<PortReading> ControllerPort::read(http::Endpoint address, tls::Co
     connection.use_tls(uses_tls_ ? context : nullptr, certificate_name(address.address));
     const auto opened = co_await connection.connect(address.address, address.port, limit);
     if (opened) {
-        co_return PortReading{.state = answers,
-                              .version = kafka::release_of(connection.api_versions().supported)};
+        const auto& supported = connection.api_versions().supported;
+        co_return PortReading{
+            .state = answers,
+            .version = kafka::release_of(supported),
+            .migrates = kafka::level_of(supported, kafka::kZooKeeperMigration) > 0};
     }
     const auto& error = opened.error();
     const auto problem = fmt::format("the connection to {} failed: {}",

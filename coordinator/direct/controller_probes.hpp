@@ -19,6 +19,7 @@ struct PortReading {
     PortState state = PortState::unreachable;
     std::string version = {};  // as kafka::release_of() returns it
     std::string problem = {};
+    bool migrates = false;  // from ZooKeeper
 
     bool is_open() const { return state == PortState::answers || state == PortState::listens; }
 };

@@ -50,6 +50,7 @@ struct AuditFacts {
     std::vector<std::string> failed_group_partitions = {};
     std::vector<std::string> failed_transaction_coordinators = {};
     std::vector<std::string> late_transactions = {};
+    std::vector<std::string> migrating_controllers = {};
     std::string unjudged_transactions = {};     // which ones, and why; it may be empty
     std::string target{kafka::kNewestRelease};  // The upgrade rules judge a change to this version.
 

@@ -223,6 +223,9 @@ class Examination {
              .next_step = std::move(seen.next_step),
              .incarnation = seen.state == node_state::kStopped ? "" : "running",
              .version = port.version});
+        if (port.migrates) {
+            facts_.migrating_controllers.push_back(controller_name(id));
+        }
     }
 
     awaitable<Result<void>> add_controllers() {

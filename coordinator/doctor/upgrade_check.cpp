@@ -56,10 +56,8 @@ bool is_finalized_beyond_target(const AuditFacts& facts) {
 void choose_nodes(const AuditFacts& facts, const RollOptions& options, UpgradeCheck& check) {
     const auto minor = document::minor_version(facts.target);
     const auto& nodes = facts.view.nodes;
-    const bool is_patch =
-        !facts.target.ends_with(".0") && std::ranges::all_of(nodes, [&](const NodeView& node) {
-            return node.version.empty() || node.version == minor;
-        });
+    const bool is_patch = std::ranges::all_of(
+        nodes, [&](const NodeView& node) { return node.version.empty() || node.version == minor; });
     std::vector<std::string> skipped;
     std::vector<std::string> unknown;
     for (const auto& node : nodes) {
@@ -73,12 +71,16 @@ void choose_nodes(const AuditFacts& facts, const RollOptions& options, UpgradeCh
             unknown.push_back(node.name);
         }
     }
-    if (check.nodes.empty()) {
+    if (check.nodes.empty() && skipped.empty()) {
+        check.blockers.push_back(
+            {.code = "NO_SUCH_NODE",
+             .message = "no node has this role; a combined node has the role kafka"});
+    } else if (check.nodes.empty()) {
         check.blockers.push_back(
             {.code = "NOTHING_TO_DO",
-             .message = fmt::format("the nodes already run Kafka {}; `ballast upgrade finalize "
-                                    "--dry-run` shows what is left",
-                                    minor)});
+             .message = fmt::format(
+                 "{} already run Kafka {}; `ballast upgrade finalize --dry-run` shows what is left",
+                 join(skipped, ", "), minor)});
     } else if (!skipped.empty()) {
         check.notes.push_back(
             fmt::format("these nodes already run Kafka {}, and do not restart: {}", minor,

@@ -31,6 +31,8 @@ bool aims_at_kafka_4(const AuditFacts& facts) {
 // From Kafka 3.9, the only way to Kafka 4 is the migration.
 bool upgrades_with_zookeeper(const AuditFacts& facts) {
     return is_in_zookeeper_mode(facts) &&
+           document::minor_version(facts.target) !=
+               document::minor_version(oldest_broker_version(facts)) &&
            (!aims_at_kafka_4(facts) ||
             document::is_older_minor(oldest_broker_version(facts), "3.9"));
 }
@@ -57,12 +59,26 @@ Subjects refused_broker_settings(const AuditFacts& facts) {
     Subjects found;
     for (const auto& [id, settings] : facts.brokers) {
         for (const auto& key : settings.changed) {
+            // The key table has the range that fits one node ID, and Kafka reports this key always.
+            if (key == "broker.id") {
+                continue;
+            }
             const std::string value(settings.text(key));
             if (const auto advice = value.empty() ? std::nullopt : step.broker_advice(key, value)) {
                 found.push_back(fmt::format("kafka-{} ({}={}: {})", id, key, value, *advice));
             }
         }
     }
+    return found;
+}
+
+// In the last phase of a migration, only the controllers have the setting.
+Subjects migrating_nodes(const AuditFacts& facts) {
+    auto found = brokers_where([](const Settings& broker) {
+        return broker.text("zookeeper.metadata.migration.enable") == "true";
+    })(facts);
+    found.insert(found.end(), facts.migrating_controllers.begin(),
+                 facts.migrating_controllers.end());
     return found;
 }
 
@@ -157,9 +173,7 @@ std::vector<AuditRule> upgrade_rules() {
                  }))},
         {"MIGRATION_UNFINISHED", warning,
          "The version must not change during a migration to KRaft.",
-         "Finish the migration, or revert it.", brokers_where([](const Settings& broker) {
-             return broker.text("zookeeper.metadata.migration.enable") == "true";
-         })}};
+         "Finish the migration, or revert it.", migrating_nodes}};
     for (auto& rule : kafka_4_rules()) {
         rule.check = only_if(aims_at_kafka_4, std::move(rule.check));
         rules.push_back(std::move(rule));

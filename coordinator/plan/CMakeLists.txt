@@ -1,7 +1,7 @@
 ballast_library(coordinator_plan
   SOURCES ensemble.cpp evidence.cpp finding.cpp
     changes/birth.cpp changes/change_gate.cpp changes/controller_switch.cpp
-    changes/document_change.cpp changes/document_steps.cpp changes/finalize_check.cpp changes/generations.cpp
+    changes/document_change.cpp changes/document_steps.cpp changes/generations.cpp
     changes/migration.cpp changes/outdated_clients.cpp changes/revision_text.cpp
     changes/security_change.cpp changes/settings_trial.cpp changes/stale_revision.cpp
     changes/super_users.cpp changes/upgrade_notes.cpp
@@ -21,5 +21,5 @@ ballast_library(coordinator_plan
     stops/batches.cpp stops/may_stop.cpp stops/roll_plan.cpp stops/settled.cpp
   DEPS ballast_agent_messages ballast_coordinator_model ballast_document ballast_guard_rules)
 ballast_library(coordinator_version_check
-  SOURCES changes/version_check.cpp
+  SOURCES changes/finalize_check.cpp changes/version_check.cpp
   DEPS ballast_coordinator_plan ballast_kafka)

@@ -106,8 +106,15 @@ Result<ClusterFolder> attach(const Reader& read, const ClusterChoice& choice) {
     TRY(auto folder, folder_to_attach(name, choice, index));
     TRY(auto attachment, wanted_attachment(read, folder));
     TRY(const auto cluster, coordinator::DirectCluster::open(attachment.connection));
-    coordinator::remember_members(read_nodes(folder).value_or(std::vector<NodeIdentity>()),
-                                  *cluster);
+    auto members = read_nodes(folder).value_or(std::vector<NodeIdentity>());
+    // Kafka does not show whether a combined node is down or has become a dedicated controller.
+    std::erase_if(members, [&](const NodeIdentity& node) {
+        return read.flag("controllers") && node.role == Role::kafka &&
+               !cluster->address_of({.id = node.id}).address.empty();
+    });
+    coordinator::remember_members(members, *cluster);
+    const auto earlier_metrics =
+        coordinator::read_attachment(folder).value_or(coordinator::Attachment()).metrics_address;
     TRY_VOID(run_here(cluster->bootstrap(kAttachLimit)));
     attachment.connection.cluster_id = cluster->cluster_id();
     const auto foreground = read.text("foreground");
@@ -122,7 +129,17 @@ Result<ClusterFolder> attach(const Reader& read, const ClusterChoice& choice) {
                                coordinator::attached_members(*cluster)));
     TRY_VOID(index.add({name, folder.root}));
     if (!foreground) {
-        TRY_VOID(start_attached_coordinator(folder, record, is_service));
+        const auto started = start_attached_coordinator(folder, record, is_service);
+        if (!started && attachment.metrics_address != earlier_metrics) {
+            const auto refused = std::exchange(attachment.metrics_address, earlier_metrics);
+            TRY_VOID(coordinator::write_attachment(folder, attachment));
+            TRY_VOID(start_attached_coordinator(folder, record, is_service));
+            return fail(ErrorKind::refused,
+                        fmt::format("the coordinator cannot listen on {}, so it runs without that "
+                                    "option; choose another --metrics-address",
+                                    refused));
+        }
+        TRY_VOID(started);
         return folder;
     }
     TRY(const auto program, sibling_program("ballast-coordinator"));

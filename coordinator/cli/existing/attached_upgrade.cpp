@@ -8,6 +8,7 @@
 #include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/status/pages.hpp"
+#include "coordinator/doctor/audit.hpp"
 #include "coordinator/platform/attached/attachment.hpp"
 #include "coordinator/state/cluster_index.hpp"
 
@@ -35,18 +36,29 @@ Result<coordinator::Attachment> with_upgrade_command(const ClusterFolder& folder
 
 // It is null unless an upgrade to this version is unfinished. Errors: refused, if another operation
 // is.
-Result<Json::Value> unfinished_upgrade(const ClusterChoice& choice, const std::string& version) {
+Result<Json::Value> unfinished_upgrade(const ClusterChoice& choice, const Json::Value& request) {
     TRY(const auto id, active_operation(choice));
     if (id.empty()) {
         return Json::Value();
     }
     TRY(auto operation, ask(choice, {.target = "/v1/operations/" + id}));
-    if (std::as_const(operation)["options"]["kafka_version"] != version || is_moving(operation)) {
+    const auto& options = std::as_const(operation)["options"];
+    if (options["kafka_version"] != request["kafka_version"] ||
+        options["role"] != request["role"] || is_moving(operation)) {
         return fail(ErrorKind::refused,
                     fmt::format("{0} has not ended; wait for it with `ballast operations watch "
                                 "{0}`, or cancel it with `ballast operations cancel {0}`",
                                 id),
                     "OPERATION_ACTIVE");
+    }
+    // The cluster may have changed since the halt. A node that is down is no reason to refuse.
+    TRY(const auto plan, ask_roll_plan(request, choice));
+    for (const auto& rule : coordinator::upgrade_rules()) {
+        for (const auto& blocker : plan["refused"]) {
+            if (const auto code = blocker["code"].asString(); code == rule.code) {
+                return fail(ErrorKind::refused, blocker["message"].asString(), code);
+            }
+        }
     }
     return operation;
 }
@@ -72,7 +84,7 @@ Result<int> upgrade_attached(const Reader& read, const ClusterChoice& choice, Te
                    ? kExitDone
                    : plan_exit_code(plan);
     }
-    TRY(const auto earlier, unfinished_upgrade(choice, version));
+    TRY(const auto earlier, unfinished_upgrade(choice, request));
     if (read.flag("restart-command")) {
         TRY_VOID(coordinator::write_attachment(folder, attachment));
     }
@@ -96,7 +108,10 @@ Result<int> upgrade_attached(const Reader& read, const ClusterChoice& choice, Te
     }
     const int code = run_operation(run, choice, terminal);
     if (std::as_const(terminal.result())["operation"]["state"] == "DONE") {
-        terminal.write("next: when you trust the new version, run `ballast upgrade finalize`\n");
+        terminal.write(
+            request["role"] == "controller"
+                ? "next: repeat the command without --role, to upgrade the brokers\n"
+                : "next: when you trust the new version, run `ballast upgrade finalize`\n");
     }
     return code;
 }

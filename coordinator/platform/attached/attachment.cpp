@@ -154,21 +154,29 @@ Result<std::vector<std::string>> restart_arguments(std::vector<std::string> comm
 
 std::map<std::string, std::string> ambiguous_restarts(const std::vector<std::string>& command,
                                                       const std::vector<NodeIdentity>& members) {
-    std::map<std::vector<std::string>, std::vector<std::string>> by_command;
+    std::map<std::vector<std::string>, std::vector<NodeIdentity>> by_command;
     for (auto node : members) {
         // Neither letter case nor a trailing dot makes another host.
         node.address = to_lower(certificate_name(node.address));
         if (const auto arguments = restart_arguments(command, node)) {
-            by_command[*arguments].push_back(node.name);
+            by_command[*arguments].push_back(node);
         }
     }
     std::map<std::string, std::string> reasons;
-    for (const auto& [arguments, names] : by_command) {
-        for (std::size_t i = 0; names.size() > 1 && i < names.size(); ++i) {
-            reasons[names[i]] = fmt::format(
-                "{} gets the same restart command as {}, so the command could restart the wrong "
-                "node; tell them apart with {{id}}, or with {{host}} and {{port}} or {{role}}",
-                names[i], names[i == 0 ? 1 : 0]);
+    for (const auto& [arguments, nodes] : by_command) {
+        for (const auto& node : nodes) {
+            // A command that does not tell the roles apart is taken to be one for brokers.
+            const auto twin = std::ranges::find_if(nodes, [&](const NodeIdentity& other) {
+                return other.name != node.name &&
+                       (node.role != Role::kafka || other.role == Role::kafka);
+            });
+            if (twin != nodes.end()) {
+                reasons[node.name] = fmt::format(
+                    "{} gets the same restart command as {}, so the command could restart the "
+                    "wrong "
+                    "node; tell them apart with {{id}}, or with {{host}} and {{port}} or {{role}}",
+                    node.name, twin->name);
+            }
         }
     }
     return reasons;

@@ -221,7 +221,7 @@ class WithControllers(ExistingCluster):
             self.check_refused_upgrades()
             self.follow("ln -sfn")
             self.assertEqual((self.versions(), len(self.take_restarts())), (["4.4"] * 6, 6))
-            self.assertIn("already run Kafka 4.4", self.follow("ansible-playbook"))
+            self.ballast("upgrade", "--to", "4.4.0", "--dry-run", says="cannot confirm 4.4.0")
             self.finalize()
         self.assertEqual(harm, {"failed": 0, "lost": 0, "duplicated": 0})
 

@@ -20,10 +20,15 @@ case $1 in
   *) exit 1 ;;
 esac
 """
+SUDO = """#!/bin/sh
+# Ansible passes -H -S -n -u root.
+[ "$1" != -H ] || shift 5
+exec "$@"
+"""
 LOGIN = """#!/bin/sh
 set -- $SSH_CONNECTION
 export PATH={folder}/bin:$PATH
-exec unshare --mount sh -c "mount --bind {folder}/opt-$3 /opt && $SSH_ORIGINAL_COMMAND"
+exec unshare --mount sh -c 'mount --bind "$0" /opt && eval "$SSH_ORIGINAL_COMMAND"' {folder}/opt-$3
 """
 
 
@@ -46,7 +51,7 @@ def start(folder, names, version):
         "127.0.0.1 localhost admin-1\n" + "".join(f"{address(node)} {name}\n" for node, name in names.items())
     )
     (folder / "bin").mkdir()
-    write_program(folder / "bin/sudo", '#!/bin/sh\nexec "$@"\n')
+    write_program(folder / "bin/sudo", SUDO)
     write_program(folder / "bin/systemctl", SYSTEMCTL.format(bare=bare_kafka.__file__, folder=folder))
     write_program(folder / "login", LOGIN.format(folder=folder))
     for node in names:

@@ -48,7 +48,7 @@ TEST(RestartCommand, MustDifferForAControllerOnTheHostOfABroker) {
     const std::vector<NodeIdentity> members{
         {.id = 1, .name = "kafka-1", .address = "a"},
         {.role = Role::controller, .id = 101, .name = "controller-101", .address = "a"}};
-    EXPECT_EQ(ambiguous_restarts({"restart", "{host}"}, members).size(), 2U);
+    EXPECT_EQ(ambiguous_restarts({"restart", "{host}"}, members).size(), 1U);
     EXPECT_TRUE(ambiguous_restarts({"restart", "{host}", "{role}"}, members).empty());
 }
 

@@ -58,7 +58,9 @@ TEST(AttachedUpgrade, IsRefusedWhileAnythingWasNotRead) {
 
 TEST(AttachedUpgrade, RestartsOnlyTheNodesThatMayNeedIt) {
     auto facts = upgrade_facts("4.4", "4.4.0");
-    EXPECT_THAT(upgrade_blockers(facts), ElementsAre("NOTHING_TO_DO"));
+    EXPECT_EQ(check_upgrade(facts, {}).nodes.size(), 6U) << "it may be the way back from 4.4.1";
+    facts.migrating_controllers = {"controller-100"};
+    EXPECT_THAT(upgrade_blockers(facts), ElementsAre("MIGRATION_UNFINISHED"));
     facts.target = "4.4.1";
     EXPECT_EQ(check_upgrade(facts, {}).nodes.size(), 6U);
     node(facts.view, "kafka-2").version = "3.9";
