@@ -4,7 +4,8 @@ ballast_library(coordinator_reconcile SOURCES cordons.cpp member_goals.cpp recon
   DEPS ballast_coordinator_operations ballast_coordinator_upkeep_rules)
 file(GLOB actions CONFIGURE_DEPENDS actions/*.cpp)
 ballast_library(coordinator_stage_actions IO SOURCES ${actions}
-  DEPS ballast_admin ballast_coordinator_contract ballast_coordinator_operation_runner ballast_coordinator_reconcile)
+  DEPS ballast_admin ballast_coordinator_contract ballast_coordinator_operation_runner ballast_coordinator_reconcile
+    ballast_coordinator_version_check)
 file(GLOB gate CONFIGURE_DEPENDS gate/*.cpp)
 ballast_library(coordinator_gate IO SOURCES ${gate}
   DEPS ballast_coordinator_operation_runner ballast_coordinator_stage_actions ballast_coordinator_upkeep
