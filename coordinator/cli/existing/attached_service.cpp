@@ -107,7 +107,7 @@ Result<void> start_attached_coordinator(const ClusterFolder& folder, const Clust
 std::vector<CommandSpec> attached_service_rows() {
     return {{.path = "coordinator unit",
              .run = reporting<run_coordinator_unit>,
-             .summary = "Print a systemd unit for the coordinator of an attached cluster",
+             .summary = "Print the systemd unit for an attached cluster",
              .text = "With this unit, the coordinator starts at boot, as the user who attached the "
                      "cluster. Save it as /etc/systemd/system/ballast-NAME.service. It takes over "
                      "from a coordinator that `ballast attach` has started.",
@@ -120,7 +120,7 @@ std::vector<CommandSpec> attached_service_rows() {
              .ignores_context = true},
             {.path = "coordinator serve",
              .run = reporting<run_coordinator_serve>,
-             .summary = "Run the coordinator of an attached cluster in the foreground",
+             .summary = "Serve an attached cluster in the foreground",
              .text = "The unit from `ballast coordinator unit` runs this. Another service manager "
                      "must start it again whenever it exits, because `ballast attach` and `ballast "
                      "update` end it to load their changes.",

@@ -101,8 +101,9 @@ TEST(RequestedFormat, EveryCommandThatReportsOrChangesSomethingOffersJson) {
             without.push_back(command.path);
         }
     }
-    EXPECT_THAT(without, testing::UnorderedElementsAre("kafka", "help", "completion", "names",
-                                                       "hosts serve", "mirror run"));
+    EXPECT_THAT(without,
+                testing::UnorderedElementsAre("kafka", "help", "completion", "names", "hosts serve",
+                                              "coordinator serve", "mirror run"));
 }
 
 }  // namespace
