@@ -15,7 +15,7 @@ ballast_library(coordinator_operations
     moves/moving_on_disks.cpp moves/moving_replicas.cpp moves/replica_failures.cpp
     quorum/migrating.cpp quorum/votes.cpp
     restarts/new_agents.cpp restarts/next_document.cpp restarts/next_restarts.cpp
-    restarts/nodes_in_hand.cpp restarts/repair_starts.cpp restarts/restart_state.cpp
+    restarts/node_version.cpp restarts/nodes_in_hand.cpp restarts/repair_starts.cpp restarts/restart_state.cpp
     settings/new_settings.cpp settings/settings_batches.cpp settings/settings_in_quorum.cpp
   DEPS ballast_agent_messages ballast_coordinator_plan)
 ballast_library(coordinator_operation_runner IO

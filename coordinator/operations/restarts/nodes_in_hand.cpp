@@ -9,13 +9,13 @@
 
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
-#include "common/document/protocol_version.hpp"
 #include "coordinator/model/node_symptoms.hpp"
 #include "coordinator/operations/clients/client_check.hpp"
 #include "coordinator/operations/kinds.hpp"
 #include "coordinator/operations/leaders/handover.hpp"
 #include "coordinator/operations/leaders/leaders_return.hpp"
 #include "coordinator/operations/restarts/next_restarts.hpp"
+#include "coordinator/operations/restarts/node_version.hpp"
 #include "coordinator/operations/restarts/repair_starts.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
@@ -463,28 +463,13 @@ class Follower {
 
     // This comes last, so that the operation halts with every node serving and leading.
     void confirm_version(OperationNode& node) {
-        const auto wanted = document::minor_version(operation_.work.options.kafka_version);
-        if (wanted.empty()) {
-            return;
-        }
-        const auto& runs = find_node(now_.view, node.name)->version;
-        if (runs == wanted) {
-            operation_.tell(now_.wall, fmt::format("{} runs Kafka {}", node.name, runs));
-        } else if (runs.empty() && node.role == Role::controller) {
-            operation_.tell(
-                now_.wall,
-                fmt::format("the Kafka version of {} cannot be read, so it is not confirmed",
-                            node.name));
-        } else {
-            lose(kNodeFailed,
-                 fmt::format("{} was restarted, but runs {} instead of Kafka {}; make the restart "
-                             "command switch the version, and run `ballast upgrade` again",
-                             node.name, runs.empty() ? "an unknown version" : "Kafka " + runs,
-                             wanted));
+        if (const auto confirmed = confirm_kafka_version(operation_, node, now_); !confirmed) {
+            lose(kNodeFailed, confirmed.error().message);
             node.turn = Turn::waiting;
             node.ended.reset();
         }
     }
+
     void finish(OperationNode& node) {
         leaders_.elections = 0;
         leaders_.handover.idle_topics.clear();

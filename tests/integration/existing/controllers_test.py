@@ -69,7 +69,9 @@ class WithControllers(ExistingCluster):
             "sasl.mechanism.inter.broker.protocol": "PLAIN",
             "transaction.state.log.num.partitions": 1,
         }
-        shared |= {f"listener.name.{name}.plain.sasl.jaas.config": USERS for name in ("raft", "apps", "peers")}
+        shared |= {
+            f"listener.name.{name}.plain.sasl.jaas.config": USERS for name in ("raft", "apps", "peers")
+        }
         if is_dynamic:
             shared["controller.quorum.bootstrap.servers"] = ",".join(one.split("@")[1] for one in voters)
         else:
@@ -86,7 +88,9 @@ class WithControllers(ExistingCluster):
             options = ["--initial-controllers", initial] if is_dynamic and node in CONTROLLERS else []
             self.kafka.format(file, *options)
         for node in NAMES:
-            bare_kafka.start(self.folder, node, self.kafka.java("kafka.Kafka", self.folder / f"{node}.properties"))
+            bare_kafka.start(
+                self.folder, node, self.kafka.java("kafka.Kafka", self.folder / f"{node}.properties")
+            )
         client = {key: value for key, value in tls.items() if "trust" in key}
         client |= {"security.protocol": protocol, "sasl.mechanism": "PLAIN"}
         for file, user in (("admin", "admin"), ("client", "ballast")):
@@ -104,7 +108,9 @@ class WithControllers(ExistingCluster):
             LC_ALL="C.UTF-8",
         )
         self.admin = ["--bootstrap-server", "kafka-1:9093", "--command-config", "admin.properties"]
-        wait_for("the brokers serve", lambda: len(self.ask("doctor", *self.admin).get("brokers", [])) == 3, 180)
+        wait_for(
+            "the brokers serve", lambda: len(self.ask("doctor", *self.admin).get("brokers", [])) == 3, 180
+        )
         self.tool("org.apache.kafka.tools.TopicCommand", "--create", "--topic", "orders", "--partitions", 3)
 
     def tool(self, name, *words):
@@ -157,7 +163,9 @@ class WithControllers(ExistingCluster):
 
     def check_reading(self):
         self.ballast("config", "get", "kafka-1", "min.insync.replicas", says="2")
-        self.ballast("kafka", "metadata-quorum", "describe", "--status", code=4, says="kafka-metadata-quorum.sh")
+        self.ballast(
+            "kafka", "metadata-quorum", "describe", "--status", code=4, says="kafka-metadata-quorum.sh"
+        )
         self.ballast("upgrade", "finalize", "--dry-run")
         for command in ("status", "health", "top"):
             self.assertNotIn("not checked", self.ballast(command))
@@ -179,7 +187,9 @@ class WithControllers(ExistingCluster):
             bare_kafka.stop(self.folder, follower, signal.SIGKILL)
             self.ballast("may-stop", other, code=4, says="only 1 of 3 controllers serving")
             self.ballast("health", code=1)
-            self.ballast("upgrade", "finalize", "--dry-run", code=4, says=f"controller-{follower} is not serving")
+            self.ballast(
+                "upgrade", "finalize", "--dry-run", code=4, says=f"controller-{follower} is not serving"
+            )
             bare_kafka.start(self.folder, follower)
             self.wait_until_healthy()
         self.ballast("attach", "prod", "--controllers", "none")
@@ -188,7 +198,9 @@ class WithControllers(ExistingCluster):
         leader = self.leader()
         self.follow("ballast roll")
         order = self.take_restarts()
-        self.assertEqual((sorted(order[:3]), order[2], sorted(order[3:])), (list(CONTROLLERS), leader, [1, 2, 3]))
+        self.assertEqual(
+            (sorted(order[:3]), order[2], sorted(order[3:])), (list(CONTROLLERS), leader, [1, 2, 3])
+        )
 
     def check_refused_upgrades(self):
         upgrade = ["upgrade", "--to", "4.4.0", "--allow-client-errors", "--wait"]
@@ -240,17 +252,23 @@ class WithControllers(ExistingCluster):
     def start_prometheus(self):
         shutil.copy(MONITORING / "alerts.yml", self.folder)
         config = self.folder / "prometheus.yml"
-        config.write_text("global: {scrape_interval: 3s, evaluation_interval: 3s}\n" + block("scrape_configs"))
+        config.write_text(
+            "global: {scrape_interval: 3s, evaluation_interval: 3s}\n" + block("scrape_configs")
+        )
         program = bare_kafka.CACHE.parent / "prometheus/bin/prometheus"
         options = [f"--config.file={config}", f"--storage.tsdb.path={self.folder}/tsdb"]
-        bare_kafka.start(self.folder, "prometheus", [program, *options, "--web.listen-address=127.0.0.1:9090"])
+        bare_kafka.start(
+            self.folder, "prometheus", [program, *options, "--web.listen-address=127.0.0.1:9090"]
+        )
 
     def check_alerts(self):
         panels = json.loads((MONITORING / "dashboards/cluster.json").read_text())["panels"]
         for panel in panels:
             if panel["type"] == "stat" or panel["title"] in ("Leaders", "Replicas"):
                 queries = [target["expr"].replace("$job", "ballast-prod") for target in panel["targets"]]
-                self.assertTrue(any(self.prometheus("query", query=one)["result"] for one in queries), queries)
+                self.assertTrue(
+                    any(self.prometheus("query", query=one)["result"] for one in queries), queries
+                )
         fired = self.prometheus("query", query='max_over_time(ALERTS{alertstate="firing"}[1h])')["result"]
         self.assertEqual({one["metric"]["alertname"] for one in fired} - {"BallastDiskNearlyFull"}, set())
         for nodes, alert in (([3], "KafkaNodeDown"), ([102, 103], "BallastClusterUnsafe")):
@@ -280,5 +298,9 @@ if __name__ == "__main__":
     if os.geteuid() != 0:
         sys.exit(77)
     if "BALLAST_OWN_MOUNTS" not in os.environ:
-        os.execvpe("unshare", ["unshare", "--mount", "--net", "sh", "-c", 'ip link set lo up && exec "$@"', "-", *sys.argv], os.environ | {"BALLAST_OWN_MOUNTS": "1"})
+        os.execvpe(
+            "unshare",
+            ["unshare", "--mount", "--net", "sh", "-c", 'ip link set lo up && exec "$@"', "-", *sys.argv],
+            os.environ | {"BALLAST_OWN_MOUNTS": "1"},
+        )
     unittest.main()

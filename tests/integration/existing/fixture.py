@@ -130,7 +130,9 @@ class ExistingCluster(unittest.TestCase):
         acknowledged = [event for event in events if event["name"] == "producer_send_success"]
         read = collections.Counter(
             subprocess.check_output(
-                ["kcat", "-C", "-q", "-e", "-b", self.kafka.bootstrap, "-t", topic, *options], text=True, timeout=60
+                ["kcat", "-C", "-q", "-e", "-b", self.kafka.bootstrap, "-t", topic, *options],
+                text=True,
+                timeout=60,
             ).split()
         )
         del read[FILLER.decode().strip()]

@@ -53,7 +53,9 @@ class WithZooKeeper(ExistingCluster):
         )
         self.assertEqual([broker["may_stop"] for broker in report["brokers"]], ["no"] * 3)
         self.assertEqual([group["lag"] for group in report["groups"]], [500] * 24)
-        self.assertEqual(codes(report["upgrade_blockers"]), {"USES_ZOOKEEPER", "PROTOCOL_TOO_OLD", "PROTOCOL_NOT_PINNED"})
+        self.assertEqual(
+            codes(report["upgrade_blockers"]), {"USES_ZOOKEEPER", "PROTOCOL_TOO_OLD", "PROTOCOL_NOT_PINNED"}
+        )
         self.ballast("roll", "--restart-command", self.restart, code=4, says="MIN_ISR_TOO_HIGH")
         self.throttle("--delete-config", "leader.replication.throttled.rate")
         for code in FAULTS:
