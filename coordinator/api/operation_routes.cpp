@@ -23,6 +23,7 @@
 #include "coordinator/api/rebalance_routes.hpp"
 #include "coordinator/api/revision_routes.hpp"
 #include "coordinator/api/staged_routes.hpp"
+#include "coordinator/doctor/audit.hpp"
 #include "coordinator/operations/journal/moved_journal.hpp"
 #include "coordinator/reconcile/member_goals.hpp"
 #include "coordinator/store/kept_inventories.hpp"
@@ -199,6 +200,32 @@ net::awaitable<Response> steer(ApiParts& parts, Request request) {
                       : http::error_response(steered.error());
 }
 
+// The cluster may have changed since an upgrade stopped. A node that is down is no reason to
+// refuse.
+net::awaitable<Result<void>> check_upgrade_again(ApiParts& parts, std::string id) {
+    const auto* const operation = parts.operations.book().find(id);
+    if (operation == nullptr || is_over(operation->state) ||
+        operation->work.options.kafka_version.empty()) {
+        co_return Result<void>();
+    }
+    CO_TRY(const auto check, co_await parts.check_upgrade(operation->work.options));
+    const auto rules = upgrade_rules();
+    for (const auto& blocker : check.blockers) {
+        if (std::ranges::count(rules, blocker.code, &AuditRule::code) > 0) {
+            co_return fail(ErrorKind::refused, blocker.message, blocker.code);
+        }
+    }
+    co_return Result<void>();
+}
+
+net::awaitable<Response> resume(ApiParts& parts, Request request) {
+    if (const auto checked = co_await check_upgrade_again(parts, request.parameters["id"]);
+        !checked) {
+        co_return http::error_response(checked.error());
+    }
+    co_return co_await steer<OperationEvent::resume>(parts, std::move(request));
+}
+
 // An event after each change, until the operation is over or the stream's time is.
 net::awaitable<Result<void>> watch(ApiParts& parts, Request request, http::BodyWriter& body) {
     CO_TRY(const auto subscription, parts.events.subscribe());
@@ -326,8 +353,8 @@ std::vector<ApiOperation> make_operation_rows(ApiParts& parts) {
         row(parts, "POST", "/v1/operations/{id}/pause", steer<OperationEvent::pause>,
             "pauseOperation", "Pauses an operation after the work in progress has finished",
             "Operation"),
-        row(parts, "POST", "/v1/operations/{id}/resume", steer<OperationEvent::resume>,
-            "resumeOperation", "Resumes a paused or halted operation", "Operation"),
+        row(parts, "POST", "/v1/operations/{id}/resume", resume, "resumeOperation",
+            "Resumes a paused or halted operation", "Operation"),
         row(parts, "POST", "/v1/operations/{id}/cancel", steer<OperationEvent::cancel>,
             "cancelOperation",
             "Cancels an operation. Restarts in progress finish first, and a rebalance moves its "

@@ -8,7 +8,6 @@
 #include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/status/pages.hpp"
-#include "coordinator/doctor/audit.hpp"
 #include "coordinator/platform/attached/attachment.hpp"
 #include "coordinator/state/cluster_index.hpp"
 
@@ -50,15 +49,6 @@ Result<Json::Value> unfinished_upgrade(const ClusterChoice& choice, const Json::
                                 "{0}`, or cancel it with `ballast operations cancel {0}`",
                                 id),
                     "OPERATION_ACTIVE");
-    }
-    // The cluster may have changed since the halt. A node that is down is no reason to refuse.
-    TRY(const auto plan, ask_roll_plan(request, choice));
-    for (const auto& rule : coordinator::upgrade_rules()) {
-        for (const auto& blocker : plan["refused"]) {
-            if (const auto code = blocker["code"].asString(); code == rule.code) {
-                return fail(ErrorKind::refused, blocker["message"].asString(), code);
-            }
-        }
     }
     return operation;
 }

@@ -9,7 +9,8 @@
 namespace ballast::coordinator {
 
 Presence controller_presence(const PortReading& port, Fetching fetching, bool has_left) {
-    if (port.state == PortState::refused ||
+    // A closed port is not that of a controller that still fetches.
+    if ((port.state == PortState::refused && fetching != Fetching::yes) ||
         (port.state == PortState::unreachable && fetching == Fetching::no)) {
         return Presence::gone;
     }

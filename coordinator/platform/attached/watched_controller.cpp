@@ -38,6 +38,7 @@ class WatchedController final : public WatchedNodeAgent {
     bool needs_fetch(const PortReading& port) const {
         if (own_.restart.is_active) {
             return port.state == PortState::unreachable ||
+                   (port.state == PortState::refused && !own_.restart.has_left()) ||
                    (port.is_open() && own_.restart.has_left());
         }
         const auto* const voter = find_voter(all_.view(), node_.id);

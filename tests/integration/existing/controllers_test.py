@@ -214,6 +214,9 @@ class WithControllers(ExistingCluster):
         print(self.ballast(*upgrade, code=1, says="runs Kafka 3.9 instead of Kafka 4.4"))
         self.assertEqual(len(self.take_restarts()), 1)
         self.assertEqual({node["state"] for node in self.ask("status")["nodes"]}, {"SERVING"})
+        self.tool(*segments, "--add-config", "segment.bytes=500000")
+        self.ballast("operations", "resume", code=4, says="segment.bytes=500000")
+        self.tool(*segments, "--delete-config", "segment.bytes")
         self.ballast("operations", "cancel")
 
     def finalize(self):

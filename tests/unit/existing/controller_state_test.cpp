@@ -53,6 +53,7 @@ TEST(AttachedController, ServesOnlyByEvidenceFromAfterTheQuestion) {
 }
 
 TEST(AttachedController, APauseIsNoRestart) {
+    EXPECT_EQ(controller_presence({PortState::refused}, Fetching::yes, false), Presence::unknown);
     EXPECT_EQ(controller_presence({PortState::hangs}, Fetching::no, false), Presence::unknown);
     EXPECT_EQ(controller_presence({PortState::unreachable}, Fetching::yes, false),
               Presence::unknown);
