@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "common/document/protocol_version.hpp"
+#include "coordinator/plan/evidence.hpp"
 
 namespace ballast::coordinator {
 
