@@ -159,7 +159,7 @@ GateParts Coordinator::gate_parts() {
         .disk_use = [this] { return read_disks(); },
         .features = [this] { return read_features(); },
         .agent = [this](const std::string& node) { return keeper_.agent(node); },
-        .administer = [this](AdminWork work) { return administer(std::move(work)); },
+        .administer = [this](AdminWork work) { return administer(workers_, std::move(work)); },
         .nodes = &in_.platform->nodes(),
         .check_upgrade =
             [this](RollOptions options) { return check_upgrade_now(std::move(options)); }};
@@ -270,6 +270,9 @@ Result<void> Coordinator::listen(const std::string& address, std::uint16_t port,
 
 Result<void> Coordinator::listen_on_all() {
     const auto& address = in_.identity.address;
+    api_.serve = [this](AdminWork work, bool is_large) {
+        return administer(is_large ? large_requests_ : requests_, std::move(work));
+    };
     const auto routes = [this] { return http::Router(make_routes(api_), make_policy(api_)); };
     // Commands on this machine, where no certificate is needed.
     TRY_VOID(listen(loopback_of(address), ports::kCoordinator, routes(), nullptr));

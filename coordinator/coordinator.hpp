@@ -91,8 +91,11 @@ class Coordinator {
     std::vector<std::unique_ptr<http::Server>> servers_;
     std::unique_ptr<InitClient> init_;
     int exit_code_ = 0;
-    // For administrative requests and the reconciler. It is last, so that its work ends first.
+    // These are last, so that their work ends first. Operations never wait behind the API's
+    // clients.
     boost::asio::thread_pool workers_{4};
+    boost::asio::thread_pool requests_{4};
+    boost::asio::thread_pool large_requests_{1};
 
     std::vector<WatchedNode> watched_nodes() const;
     RunnerParts runner_parts();
@@ -138,7 +141,7 @@ class Coordinator {
     void reload_identity(const std::string& text);
     // It has no nodes and no agents, so any thread may call this.
     AdminCluster stored_cluster() const;
-    boost::asio::awaitable<Result<void>> administer(AdminWork work);
+    boost::asio::awaitable<Result<void>> administer(boost::asio::thread_pool& pool, AdminWork work);
     boost::asio::awaitable<Result<bool>> prepare_or_replace(std::string node,
                                                             Platform::Preparing first);
     void talk_to_init(int fd);

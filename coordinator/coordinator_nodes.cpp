@@ -2,6 +2,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <boost/asio/packaged_task.hpp>
+#include <future>
 #include <utility>
 
 #include "common/net/blocking.hpp"
@@ -69,7 +71,8 @@ AdminCluster Coordinator::stored_cluster() const {
                 }};
 }
 
-boost::asio::awaitable<Result<void>> Coordinator::administer(AdminWork work) {
+boost::asio::awaitable<Result<void>> Coordinator::administer(boost::asio::thread_pool& pool,
+                                                             AdminWork work) {
     const auto home = in_.tokens.parent_path();
     auto cluster = stored_cluster();
     if (const auto* const active = std::as_const(operations_).book().active()) {
@@ -91,8 +94,12 @@ boost::asio::awaitable<Result<void>> Coordinator::administer(AdminWork work) {
                                  .address = node.address,
                                  .ports = node.ports});
     }
+    cluster.record_event = [this](const std::string& event) {
+        tell(event);
+        boost::asio::post(disk_, std::packaged_task<void()>([] {})).wait();
+    };
     const auto pki = home / in_.identity.pki;
-    co_return co_await run_blocking(workers_, [&]() -> Result<void> {
+    co_return co_await run_blocking(pool, [&]() -> Result<void> {
         if (const auto stand_ins = in_.platform->stand_ins()) {
             cluster.agents = stand_ins->relays;
         } else {

@@ -1,9 +1,12 @@
 // Starts the coordinator's background tasks.
+#include <malloc.h>
 #include <boost/asio/co_spawn.hpp>
 #include <exception>
 #include <string>
 #include <utility>
 
+#include "common/net/blocking.hpp"
+#include "common/net/pause.hpp"
 #include "coordinator/api/operation_routes.hpp"
 #include "coordinator/coordinator.hpp"
 #include "coordinator/upkeep/backup_keeper.hpp"
@@ -29,6 +32,18 @@ void Coordinator::rethrow_failure(const std::exception_ptr& thrown) {
         std::rethrow_exception(thrown);
     }
 }
+
+namespace {
+
+// By itself, glibc returns only the free memory at the end of its heap.
+net::awaitable<void> keep_returning_memory(net::thread_pool& workers) {
+    while (true) {
+        co_await async_pause(std::chrono::seconds{20});
+        co_await run_blocking(workers, [] { return ::malloc_trim(0); });
+    }
+}
+
+}  // namespace
 
 void Coordinator::start_upkeep() {
     const ClusterFolder folder{in_.tokens.parent_path().parent_path()};
@@ -92,6 +107,7 @@ void Coordinator::start_upkeep() {
     net::co_spawn(loop_,
                   keep_revocations(upkeep_parts(NoticesOf::revocations), folder, api_.administer),
                   rethrow_failure);
+    net::co_spawn(loop_, keep_returning_memory(workers_), rethrow_failure);
     net::co_spawn(loop_, settings_.run(), rethrow_failure);
     net::co_spawn(loop_, keep_registrations(upkeep_parts(NoticesOf::registrations)),
                   rethrow_failure);

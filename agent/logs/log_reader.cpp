@@ -16,6 +16,7 @@ namespace {
 
 // A file whose last write is older than this before `since` is not read at all.
 constexpr auto kWriteSlack = std::chrono::minutes(1);
+constexpr std::uint64_t kFirstWindow = std::uint64_t{16} << 10U;
 
 struct OpenFile {
     Descriptor fd;
@@ -127,19 +128,43 @@ class LogReader::Impl {
         return {};
     }
 
+    // Reads backwards in growing windows. The first entry of a window may have begun before it, so
+    // it is left to the next one.
     Result<std::deque<std::uint64_t>> last_matches(const OpenFile& file, std::size_t count) const {
         std::deque<std::uint64_t> places;
-        FileScanner scanner(file.fd.get(), 0, file.size, file.written);
+        auto end = file.size;
+        for (std::uint64_t window = kFirstWindow; end > 0 && places.size() < count; window *= 2) {
+            const auto from = end - std::min(end, window);
+            TRY(const auto earlier, scan_window(file, from, end, count - places.size()));
+            places.insert(places.begin(), earlier.matches.begin(), earlier.matches.end());
+            end = earlier.first_entry;
+        }
+        return places;
+    }
+
+    struct Window {
+        std::uint64_t first_entry = 0;
+        std::deque<std::uint64_t> matches = {};
+    };
+
+    Result<Window> scan_window(const OpenFile& file, std::uint64_t from, std::uint64_t end,
+                               std::size_t count) const {
+        Window window{.first_entry = from == 0 ? 0 : end};
+        FileScanner scanner(file.fd.get(), from, end, file.written);
         while (true) {
             TRY_VOID(check_time());
             TRY(const auto found, scanner.next());
             if (!found) {
-                return places;
+                return window;
             }
+            if (from > 0 && found->offset == from) {
+                continue;
+            }
+            window.first_entry = std::min(window.first_entry, found->offset);
             if (matcher_.matches(found->entry)) {
-                places.push_back(found->offset);
-                if (places.size() > count) {
-                    places.pop_front();
+                window.matches.push_back(found->offset);
+                if (window.matches.size() > count) {
+                    window.matches.pop_front();
                 }
             }
         }

@@ -8,6 +8,7 @@
 #include <cmath>
 #include <utility>
 
+#include "common/base/json_values.hpp"
 #include "common/base/text.hpp"
 #include "common/base/utf8.hpp"
 
@@ -67,6 +68,22 @@ std::unexpected<Error> from_jsoncpp(std::string_view errors) {
 }
 
 }  // namespace
+
+bool has_more_json_values(std::string_view text, std::size_t most) {
+    std::size_t values = 1;
+    bool in_string = false;
+    for (std::size_t i = 0; i < text.size() && values <= most; ++i) {
+        const char c = text[i];
+        if (in_string && c == '\\') {
+            ++i;
+        } else if (c == '"') {
+            in_string = !in_string;
+        } else if (!in_string && (c == ',' || c == '[' || c == '{')) {
+            ++values;
+        }
+    }
+    return values > most;
+}
 
 Result<Json::Value> parse_json(std::string_view text, JsonLimits limits) {
     if (text.size() > limits.bytes) {

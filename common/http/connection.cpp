@@ -11,8 +11,10 @@
 #include "common/base/clock.hpp"
 #include "common/base/text.hpp"
 #include "common/http/envelope.hpp"
+#include "common/http/held_bytes.hpp"
 #include "common/http/parser.hpp"
 #include "common/http/target.hpp"
+#include "common/net/await.hpp"
 #include "common/net/deadline.hpp"
 
 namespace ballast::http {
@@ -28,7 +30,10 @@ constexpr std::size_t kReadSize = std::size_t{16} << 10U;
 constexpr std::size_t kWriteStep = std::size_t{256} << 10U;
 // After a refusal the client may still be sending: what is read so that it sees the answer.
 constexpr std::size_t kDrainBytes = std::size_t{256} << 10U;
+constexpr std::size_t kDrainBytesOfKnown = std::size_t{32} << 20U;
 constexpr milliseconds kLastWords{1000};
+constexpr std::string_view kHoldsTooMuch =
+    "the server has too many large requests and responses in progress";
 
 // A request whose body was read, and the route that takes it.
 struct Accepted {
@@ -109,6 +114,19 @@ net::awaitable<Result<void>> wait_until_gone(Stream& stream) {
     }
 }
 
+// Ends only when it is cancelled.
+net::awaitable<void> notice_hang_up(Stream& stream, std::stop_source hang_up) {
+    constexpr milliseconds kPeriod{100};
+    net::steady_timer timer(co_await net::this_coro::executor);
+    for (boost::system::error_code cancelled; !cancelled;) {
+        if (stream.has_hung_up()) {
+            hang_up.request_stop();
+        }
+        timer.expires_after(kPeriod);
+        std::tie(cancelled) = co_await timer.async_wait(kAwait);
+    }
+}
+
 std::optional<Response> check_content_type(const RequestHead& head, const std::string& wanted) {
     const auto type = head.headers.find("content-type");
     if (!head.has_body) {
@@ -150,15 +168,12 @@ class ConnectionLoop {
           router_(router),
           options_(options),
           activity_(activity),
-          parser_(options.header_limit) {}
+          parser_(options.header_limit),
+          held_(*activity.held_bytes, options.held_bytes) {}
 
     net::awaitable<void> run() {
         if (!co_await stream_.handshake(options_.handshake)) {
             stream_.close();
-            co_return;
-        }
-        if (activity_.is_turned_away) {
-            co_await turn_away();
             co_return;
         }
         peer_ = stream_.peer();
@@ -166,14 +181,17 @@ class ConnectionLoop {
         bool more = true;
         for (std::size_t served = 1; more && !activity_.stopping; ++served) {
             auto incoming = co_await next(served == 1);
-            const bool last = served >= options_.requests_per_connection;
+            const bool last =
+                served >= options_.requests_per_connection || activity_.is_turned_away;
             if (auto* refused = std::get_if<Refused>(&incoming)) {
                 more = co_await respond(std::move(refused->response), refused->keep_alive && !last);
+                held_.release();
                 if (refused->has_rest) {
                     co_await drain();
                 }
             } else if (auto* accepted = std::get_if<Accepted>(&incoming)) {
                 more = co_await answer(*accepted, accepted->keep_alive && !last);
+                held_.release();
             } else {
                 more = false;
             }
@@ -187,6 +205,7 @@ class ConnectionLoop {
     const ServerOptions& options_;
     Activity& activity_;
     RequestParser parser_;
+    HeldBytes held_;
     Peer peer_;
     AnswerForm form_;
     std::string pattern_;  // of the route that the request goes to; empty: none
@@ -199,25 +218,15 @@ class ConnectionLoop {
         co_return size > 0;
     }
 
-    // Clients expect no response before they have begun their request.
-    net::awaitable<void> turn_away() {
-        if (const auto has_begun = co_await read_more(options_.handshake);
-            has_begun && *has_begun) {
-            auto busy = error_response(503, kBusy,
-                                       "the server has too many connections, so this request was "
-                                       "not processed; close idle connections, or try again");
-            busy.headers.emplace_back("Retry-After", "1");
-            co_await respond(std::move(busy), false);
-            co_await drain();
-        }
-        co_await stream_.shutdown(kLastWords);
-    }
-
     net::awaitable<Incoming> next(bool first) {
         form_ = {};
         pattern_.clear();
         if (parser_.empty()) {
+            if (!first) {
+                activity_.idle_since = SteadyClock::now();
+            }
             const auto more = co_await read_more(first ? options_.header : options_.idle);
+            activity_.idle_since.reset();
             if (!more || !*more) {
                 co_return Gone{};
             }
@@ -261,6 +270,9 @@ class ConnectionLoop {
         }
         activity_.known |= peer->role != Role::none || router_.is_open();
         pattern_ = match->route->pattern;
+        if (activity_.is_turned_away && !match->route->is_vital) {
+            co_return Refused{busy_response("the server has too many connections")};
+        }
         auto lists = take_lists(*target, match->route->repeats);
         if (!lists) {
             co_return Refused{std::move(lists).error()};
@@ -269,13 +281,17 @@ class ConnectionLoop {
             co_return Refused{*std::move(refused)};
         }
         const auto body_limit = match->route->body_limit;
+        const std::size_t body_size = head.has_body ? head.content_length.value_or(body_limit) : 0;
+        if (body_size <= body_limit && !held_.hold(body_size)) {
+            co_return Refused{busy_response(kHoldsTooMuch)};
+        }
         if (const auto expect = head.headers.find("expect"); expect != head.headers.end()) {
             if (to_lower(expect->second) != "100-continue") {
                 co_return Refused{error_response(417, "EXPECTATION_FAILED",
                                                  "the Expect header supports only 100-continue")};
             }
-            const bool fits = head.content_length.value_or(0) <= body_limit;
-            if (head.http_1_1 && fits && !co_await stream_.write_all(kContinue, options_.write)) {
+            if (head.http_1_1 && body_size <= body_limit &&
+                !co_await stream_.write_all(kContinue, options_.write)) {
                 co_return Gone{};
             }
         }
@@ -328,7 +344,15 @@ class ConnectionLoop {
     net::awaitable<bool> answer(Accepted& accepted, bool keep_alive) {
         if (const auto* handler = std::get_if<Handler>(&accepted.route->handler)) {
             activity_.answering = true;
-            auto response = co_await handle(*handler, accepted);
+            const auto& route = *accepted.route;
+            auto response = co_await (route.notices_hang_up ? handle_watching(*handler, accepted)
+                                                            : handle(*handler, accepted));
+            // The response to a change must arrive, and a read can be repeated.
+            if (!held_.hold(response.body.size()) && !route.is_vital &&
+                (route.method == "GET" || route.only_reads)) {
+                held_.release();
+                response = busy_response(kHoldsTooMuch);
+            }
             const bool more =
                 co_await respond(std::move(response), keep_alive && !activity_.stopping);
             activity_.answering = false;
@@ -362,6 +386,16 @@ class ConnectionLoop {
                 fmt::format("{} took longer than its limit of {} ms", what, limit.count());
         }
         co_return error_response(response.error());
+    }
+
+    net::awaitable<Response> handle_watching(const Handler& handler, Accepted& accepted) {
+        using namespace net::experimental::awaitable_operators;
+        const std::stop_source hang_up;
+        accepted.request.hang_up = hang_up.get_token();
+        auto first = co_await (handle(handler, accepted) || notice_hang_up(stream_, hang_up));
+        co_return first.index() == 0
+            ? std::get<0>(std::move(first))
+            : error_response({ErrorKind::unreachable, "the server is stopping", {}});
     }
 
     static net::awaitable<Result<Response>> call(const Handler& handler, Request request) {
@@ -404,7 +438,8 @@ class ConnectionLoop {
     net::awaitable<void> drain() {
         const auto end = SteadyClock::now() + kLastWords;
         std::array<char, kReadSize> bytes{};
-        for (std::size_t dropped = 0; dropped < kDrainBytes;) {
+        for (std::size_t dropped = 0;
+             dropped < (activity_.known ? kDrainBytesOfKnown : kDrainBytes);) {
             const auto size = co_await stream_.read_some(bytes, until(end));
             if (!size || *size == 0) {
                 co_return;

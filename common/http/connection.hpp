@@ -3,6 +3,7 @@
 
 #include <boost/asio/awaitable.hpp>
 #include <memory>
+#include <optional>
 
 #include "common/http/router.hpp"
 #include "common/http/server.hpp"
@@ -16,7 +17,10 @@ struct Activity {
     bool stopping = false;   // the answer under way is the last
     // The peer showed a role; on a port that is open to all, a request that is taken there.
     bool known = false;
-    bool is_turned_away = false;  // The server has no room for it, and only says so.
+    bool is_turned_away = false;  // The server has no room for it.
+    std::optional<std::chrono::steady_clock::time_point> idle_since = {};  // after a response
+    // All connections of a server share this count for ServerOptions::held_bytes.
+    std::shared_ptr<std::size_t> held_bytes = std::make_shared<std::size_t>();
 };
 
 // Serves requests until either side ends; then the stream is closed. Never throws on what a peer

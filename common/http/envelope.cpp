@@ -8,6 +8,7 @@
 
 #include "common/base/json.hpp"
 #include "common/base/json_array.hpp"
+#include "common/http/server.hpp"
 
 namespace ballast::http {
 namespace {
@@ -100,6 +101,14 @@ Response error_response(const Error& error, const std::vector<std::string>& bloc
 
 Response error_response(int status, const std::string& code, const std::string& message) {
     return envelope(status, code, message, {});
+}
+
+Response busy_response(std::string_view why) {
+    auto busy = error_response(
+        503, kBusy,
+        fmt::format("{}, so this request was not processed; try again in a second", why));
+    busy.headers.emplace_back("Retry-After", "1");
+    return busy;
 }
 
 Response json_response(const Json::Value& value, int status) {

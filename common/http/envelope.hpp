@@ -26,6 +26,9 @@ Response error_response(const Error& error, const std::vector<std::string>& bloc
 // For what only HTTP knows, such as 405.
 Response error_response(int status, const std::string& code, const std::string& message);
 
+// 503 with kBusy and Retry-After.
+Response busy_response(std::string_view why);
+
 Response json_response(const Json::Value& value, int status = 200);
 
 // What a response with status 400 or above says, blockers appended to the message; for an answer

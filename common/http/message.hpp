@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <stop_token>
 #include <string>
 #include <utility>
 #include <vector>
@@ -32,6 +33,7 @@ struct Request {
     std::map<std::string, std::string> headers;     // names in lower case, repeats joined by ", "
     std::string body;
     Peer peer;
+    std::stop_token hang_up = {};  // See Route::notices_hang_up. Any thread may read it.
 };
 
 struct Response {

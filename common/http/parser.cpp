@@ -23,10 +23,11 @@ std::unexpected<Response> bad_request(const std::string& what) {
     return std::unexpected(error_response(400, "BAD_REQUEST", what));
 }
 
-std::unexpected<Response> refuse(BodyDecoder::Problem problem) {
+std::unexpected<Response> refuse(BodyDecoder::Problem problem, std::size_t limit) {
     if (problem == BodyDecoder::Problem::too_large) {
-        return std::unexpected(
-            error_response(413, "BODY_TOO_LARGE", "the request body is too large"));
+        return std::unexpected(error_response(
+            413, "BODY_TOO_LARGE",
+            fmt::format("the request body is larger than this route's limit of {} bytes", limit)));
     }
     return bad_request("the chunked request body is malformed");
 }
@@ -170,10 +171,10 @@ std::expected<std::optional<RequestHead>, Response> RequestParser::parse_head() 
 
 std::expected<std::optional<std::string>, Response> RequestParser::parse_body(std::size_t limit) {
     if (impl_->parser->content_length().value_or(0) > limit) {
-        return refuse(BodyDecoder::Problem::too_large);
+        return refuse(BodyDecoder::Problem::too_large, limit);
     }
     if (auto decoded = impl_->decoder->decode(impl_->buffer, impl_->body, limit); !decoded) {
-        return refuse(decoded.error());
+        return refuse(decoded.error(), limit);
     }
     if (!impl_->decoder->is_done()) {
         return std::nullopt;

@@ -45,6 +45,9 @@ struct Route {
     std::string takes = "application/json";  // the type of a request's body
     std::vector<std::string> repeats = {};   // keys that the query may have more than once
     bool only_reads = false;                 // a POST that asks and changes nothing; a GET always
+    // It is answered even if the server has no room for the connection, so it has to be cheap.
+    bool is_vital = false;
+    bool notices_hang_up = false;  // Request::hang_up is set if the client closes its connection.
 };
 
 // What holds for all routes of an API.

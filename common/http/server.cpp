@@ -60,6 +60,7 @@ struct Server::State {
         net::cancellation_signal cancel;
     };
     std::list<Connection> connections;
+    std::shared_ptr<std::size_t> held_bytes = std::make_shared<std::size_t>();
     bool stopped = false;
     net::steady_timer grace;
 
@@ -83,6 +84,7 @@ struct Server::State {
         entry->address = std::move(address);
         entry->stream = stream;
         entry->activity->is_turned_away = !has_room;
+        entry->activity->held_bytes = state->held_bytes;
         net::co_spawn(
             state->executor,
             serve_connection(std::move(stream), state->router, state->options, entry->activity),
@@ -98,45 +100,49 @@ struct Server::State {
                                         }));
     }
 
-    // Whoever shows no role keeps nobody out: the oldest of them goes where there is no room.
     bool make_room_for(const std::string& address) {
-        std::size_t all = 0;
-        std::size_t of_peer = 0;
-        Connection* stranger = nullptr;
-        Connection* stranger_of_peer = nullptr;
-        for (auto& one : connections) {
-            if (one.activity->stopping || one.activity->is_turned_away) {
-                continue;
-            }
-            const bool is_of_peer = one.address == address;
-            ++all;
-            of_peer += is_of_peer ? 1 : 0;
-            if (!one.activity->known) {
-                stranger = stranger == nullptr ? &one : stranger;
-                stranger_of_peer =
-                    is_of_peer && stranger_of_peer == nullptr ? &one : stranger_of_peer;
-            }
-        }
-        const bool peer_has_all = of_peer >= options.connections_per_address;
-        if (!peer_has_all && all < options.connections) {
+        const auto has_place = [](const Connection& one) {
+            return !one.activity->stopping && !one.activity->is_turned_away;
+        };
+        const auto is_of_peer = [&](const Connection& one) {
+            return has_place(one) && one.address == address;
+        };
+        const bool peer_has_all = std::cmp_greater_equal(
+            std::ranges::count_if(connections, is_of_peer), options.connections_per_address);
+        if (!peer_has_all &&
+            std::cmp_less(std::ranges::count_if(connections, has_place), options.connections)) {
             return true;
         }
-        auto* const leaves = peer_has_all ? stranger_of_peer : stranger;
-        if (leaves != nullptr) {
-            end(*leaves);
-        }
-        return leaves != nullptr;
+        const auto end_oldest = [&](auto may_leave) {
+            const auto found = std::ranges::find_if(connections, [&](const Connection& one) {
+                return (peer_has_all ? is_of_peer(one) : has_place(one)) &&
+                       may_leave(*one.activity);
+            });
+            const bool is_found = found != connections.end();
+            if (is_found) {
+                end(*found);
+            }
+            return is_found;
+        };
+        const auto long_ago = std::chrono::steady_clock::now() - options.idle_yields;
+        return end_oldest([](const Activity& one) { return !one.known; }) ||
+               end_oldest([&](const Activity& one) {
+                   return one.idle_since && *one.idle_since < long_ago;
+               });
     }
 
-    // Connections that only wait for their refusal have a limit of their own, and the oldest goes.
+    // The oldest goes, but one that waits for the response of a vital route goes last.
     void make_room_to_refuse() {
-        constexpr std::ptrdiff_t kMostTurnedAway = 64;
         const auto waits = [](const Connection& one) {
             return one.activity->is_turned_away && !one.activity->stopping;
         };
-        if (std::ranges::count_if(connections, waits) >= kMostTurnedAway) {
-            end(*std::ranges::find_if(connections, waits));
+        if (std::cmp_less(std::ranges::count_if(connections, waits), options.turned_away)) {
+            return;
         }
+        const auto unserved = std::ranges::find_if(connections, [&](const Connection& one) {
+            return waits(one) && !one.activity->answering;
+        });
+        end(unserved != connections.end() ? *unserved : *std::ranges::find_if(connections, waits));
     }
 
     static void admit(const std::shared_ptr<State>& state, tcp::socket socket) {

@@ -5,6 +5,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <limits>
 #include <memory>
 #include <string>
 
@@ -14,14 +15,19 @@
 
 namespace ballast::http {
 
-// The code of the response 503 to a connection for which there is no room. No handler has run.
+// The code of the response 503 to a request for which there is no room. It has changed nothing.
 inline constexpr const char* kBusy = "BUSY";
 
 struct ServerOptions {
-    // For one more, the oldest goes whose peer showed no role (on a port that is open to all: sent
-    // no request); where there is none, the new one is answered with kBusy and closed.
+    // To make room, the oldest connection is closed that is unauthenticated (on an open port: that
+    // has sent no request), or else that has been idle for `idle_yields`. If there is none, the new
+    // connection is turned away: it gets one response, which is kBusy unless the route is vital.
     std::size_t connections = 64;
     std::size_t connections_per_address = 16;  // likewise, of one peer
+    std::size_t turned_away = 64;
+    // Large request bodies and unsent large responses share this much memory. A single one may
+    // exceed it.
+    std::size_t held_bytes = std::numeric_limits<std::size_t>::max();
     std::size_t header_limit = std::size_t{8} << 10U;
     std::size_t requests_per_connection = 1000;
     std::chrono::milliseconds handshake{5000};
@@ -30,6 +36,7 @@ struct ServerOptions {
     std::chrono::milliseconds write{10000};   // 256 KiB, or one chunk of a streamed response
     std::chrono::milliseconds idle{60000};    // between two requests
     std::chrono::milliseconds stop{5000};     // for handlers that run when the server stops
+    std::chrono::milliseconds idle_yields = idle;
 };
 
 // Owned by the part that serves; used on its executor's thread only. Destruction stops it at

@@ -37,6 +37,8 @@ class Stream {
     virtual void close() = 0;
     // Name and role after the handshake.
     virtual Peer peer() const = 0;
+    // Whether the peer has closed its side. It reads nothing.
+    virtual bool has_hung_up() { return false; }
 };
 
 enum class Side : bool { server, client };
@@ -49,6 +51,8 @@ std::unique_ptr<Stream> make_tls_stream(boost::asio::ip::tcp::socket socket, tls
 
 // Close-on-exec (Asio does not set it) and no delay of small writes.
 void set_socket_options(boost::asio::ip::tcp::socket& socket);
+
+bool is_closed_by_peer(int socket);
 
 // Of a peer; one of IPv4 that came to a listener of both families in its usual form.
 std::string address_of(const boost::asio::ip::tcp::endpoint& peer);

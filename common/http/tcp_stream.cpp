@@ -1,5 +1,6 @@
 #include <fcntl.h>
 
+#include <poll.h>
 #include <boost/asio/write.hpp>
 
 #include "common/http/stream.hpp"
@@ -38,6 +39,8 @@ class TcpStream final : public Stream {
         boost::system::error_code ignored;
         socket_.close(ignored);
     }
+
+    bool has_hung_up() override { return is_closed_by_peer(socket_.native_handle()); }
 
     Peer peer() const override {
         boost::system::error_code code;
@@ -81,6 +84,11 @@ void set_socket_options(tcp::socket& socket) {
     boost::system::error_code ignored;
     socket.set_option(tcp::no_delay(true), ignored);
     socket.set_option(net::socket_base::keep_alive(true), ignored);
+}
+
+bool is_closed_by_peer(int socket) {
+    pollfd state{.fd = socket, .events = POLLRDHUP, .revents = 0};
+    return ::poll(&state, 1, 0) > 0;
 }
 
 std::string address_of(const tcp::endpoint& peer) {

@@ -61,6 +61,10 @@ class TlsStream final : public Stream {
         stream_.lowest_layer().close(ignored);
     }
 
+    bool has_hung_up() override {
+        return is_closed_by_peer(stream_.lowest_layer().native_handle());
+    }
+
     Peer peer() const override {
         boost::system::error_code code;
         const auto endpoint = stream_.lowest_layer().remote_endpoint(code);

@@ -56,28 +56,38 @@ Result<std::vector<ClientQuota>> decode_describe_client_quotas(std::string_view 
 }
 
 std::string encode_alter_client_quotas(const AlterClientQuotas& request) {
+    return encode_alter_client_quotas({&request, 1}, request.validate_only);
+}
+
+std::string encode_alter_client_quotas(std::span<const AlterClientQuotas> entries,
+                                       bool validate_only) {
     Writer body;
-    body.compact_array(1);
-    write_structs(body, request.entity, [&](const auto& part) {
-        body.compact_string(part.first);
-        body.compact_nullable_string(part.second);
+    write_structs(body, entries, [&](const AlterClientQuotas& entry) {
+        write_structs(body, entry.entity, [&](const auto& part) {
+            body.compact_string(part.first);
+            body.compact_nullable_string(part.second);
+        });
+        write_structs(body, entry.changes, [&](const QuotaChange& change) {
+            body.compact_string(change.name);
+            body.float64(change.value.value_or(0));
+            body.boolean(!change.value);
+        });
     });
-    write_structs(body, request.changes, [&](const QuotaChange& change) {
-        body.compact_string(change.name);
-        body.float64(change.value.value_or(0));
-        body.boolean(!change.value);
-    });
-    body.no_tags();
-    body.boolean(request.validate_only);
+    body.boolean(validate_only);
     return finish_request(body);
 }
 
+Result<std::map<QuotaEntity, Result<void>>> decode_quota_outcomes(std::string_view body) {
+    TRY(const auto entries, decode_structs(body, "AlterClientQuotas", 5, [](Reader& one) {
+            const auto outcome = read_outcome(one);
+            return std::pair(read_entity(one), check_error(outcome.error, outcome.message));
+        }));
+    return std::map(entries.begin(), entries.end());
+}
+
 Result<void> decode_alter_client_quotas(std::string_view body) {
-    return decode_outcomes(body, "AlterClientQuotas", 5, [](Reader& one) {
-        auto outcome = read_outcome(one);
-        read_entity(one);
-        return outcome;
-    });
+    TRY(const auto outcomes, decode_quota_outcomes(body));
+    return first_refusal(outcomes);
 }
 
 }  // namespace ballast::kafka

@@ -4,6 +4,7 @@
 
 #include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -36,6 +37,10 @@ struct AlterClientQuotas {
     bool validate_only = false;
 };
 std::string encode_alter_client_quotas(const AlterClientQuotas& request);
+std::string encode_alter_client_quotas(std::span<const AlterClientQuotas> entries,
+                                       bool validate_only);
+// Errors: invalid. That of an entity is refused, with Kafka's words.
+Result<std::map<QuotaEntity, Result<void>>> decode_quota_outcomes(std::string_view body);
 // Errors: invalid; refused, with Kafka's words.
 Result<void> decode_alter_client_quotas(std::string_view body);
 

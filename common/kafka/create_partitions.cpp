@@ -6,20 +6,24 @@
 namespace ballast::kafka {
 
 std::string encode_create_partitions(const CreatePartitions& request) {
+    return encode_create_partitions_of({&request, 1});
+}
+
+std::string encode_create_partitions_of(std::span<const CreatePartitions> topics) {
     Writer body;
-    body.compact_array(1);
-    body.compact_string(request.topic);
-    body.int32(request.count);
-    if (request.assignments.empty()) {
-        body.compact_array(std::nullopt);
-    } else {
-        write_structs(body, request.assignments, [&](const std::vector<std::int32_t>& replicas) {
-            body.compact_int32s(replicas);
-        });
-    }
-    body.no_tags();
-    body.timeout(request.timeout);
-    body.boolean(request.validate_only);
+    write_structs(body, topics, [&](const CreatePartitions& request) {
+        body.compact_string(request.topic);
+        body.int32(request.count);
+        if (request.assignments.empty()) {
+            body.compact_array(std::nullopt);
+        } else {
+            write_structs(
+                body, request.assignments,
+                [&](const std::vector<std::int32_t>& replicas) { body.compact_int32s(replicas); });
+        }
+    });
+    body.timeout(topics.front().timeout);
+    body.boolean(topics.front().validate_only);
     return finish_request(body);
 }
 

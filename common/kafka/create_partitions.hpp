@@ -4,6 +4,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -28,6 +29,8 @@ struct CreatedPartitions {
 };
 
 std::string encode_create_partitions(const CreatePartitions& request);
+// The first of them gives the timeout and validate_only.
+std::string encode_create_partitions_of(std::span<const CreatePartitions> topics);
 // Errors: invalid.
 Result<std::vector<CreatedPartitions>> decode_create_partitions(std::string_view body);
 

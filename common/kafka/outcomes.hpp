@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <string>
 #include <string_view>
 
@@ -20,6 +21,14 @@ inline Outcome read_outcome(Reader& reader) {
     outcome.error = reader.int16();
     outcome.message = reader.compact_nullable_string().value_or("");
     return outcome;
+}
+
+template <class Key>
+Result<void> first_refusal(const std::map<Key, Result<void>>& outcomes) {
+    for (const auto& [key, outcome] : outcomes) {
+        TRY_VOID(outcome);
+    }
+    return {};
 }
 
 // A response that holds nothing else; `read` gives the outcome of an element, of `min_bytes` at

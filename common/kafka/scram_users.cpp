@@ -64,12 +64,14 @@ std::string encode_describe_scram_users() {
     return finish_request(body);
 }
 
-std::string encode_describe_scram_user(const std::string& name) {
+std::string encode_describe_scram_users(std::span<const std::string> names) {
     Writer body;
-    body.compact_array(1);
-    body.compact_string(name);
-    body.no_tags();
+    write_structs(body, names, [&](const std::string& name) { body.compact_string(name); });
     return finish_request(body);
+}
+
+std::string encode_describe_scram_user(const std::string& name) {
+    return encode_describe_scram_users({&name, 1});
 }
 
 Result<std::vector<ScramUser>> decode_describe_scram_users(std::string_view body) {
@@ -106,20 +108,26 @@ std::string scram_stored_key(ScramMechanism mechanism, std::string_view password
     return stored_key;
 }
 
-std::string encode_set_scram_user(const std::string& name, ScramMechanism mechanism,
-                                  std::string_view password, std::string_view salt) {
+std::string encode_set_scram_users(ScramMechanism mechanism,
+                                   std::span<const ScramPassword> passwords) {
     Writer body;
     body.compact_array(0);  // deletions
-    body.compact_array(1);
-    body.compact_string(name);
-    body.int8(std::to_underlying(mechanism));
-    body.int32(kIterations);
-    body.compact_bytes(salt);
-    auto secret = salted(mechanism, password, salt, kIterations);
-    body.compact_bytes(secret);
-    OPENSSL_cleanse(secret.data(), secret.size());
-    body.no_tags();
+    write_structs(body, passwords, [&](const ScramPassword& one) {
+        body.compact_string(one.user);
+        body.int8(std::to_underlying(mechanism));
+        body.int32(kIterations);
+        body.compact_bytes(one.salt);
+        auto secret = salted(mechanism, one.password, one.salt, kIterations);
+        body.compact_bytes(secret);
+        OPENSSL_cleanse(secret.data(), secret.size());
+    });
     return finish_request(body);
+}
+
+std::string encode_set_scram_user(const std::string& name, ScramMechanism mechanism,
+                                  std::string_view password, std::string_view salt) {
+    const ScramPassword one{.user = name, .password = password, .salt = std::string(salt)};
+    return encode_set_scram_users(mechanism, {&one, 1});
 }
 
 std::string encode_delete_scram_user(const std::string& name, ScramMechanism mechanism) {
@@ -132,13 +140,21 @@ std::string encode_delete_scram_user(const std::string& name, ScramMechanism mec
     return finish_request(body);
 }
 
+Result<std::map<std::string, Result<void>>> decode_scram_outcomes(std::string_view body) {
+    TRY(const auto users, decode_structs(body, "AlterUserScramCredentials", 5, [](Reader& one) {
+            auto user = one.compact_string();
+            const auto outcome = read_outcome(one);
+            // A user that is already deleted is gone.
+            return std::pair(std::move(user), outcome.error == kNoSuchUser
+                                                  ? Result<void>()
+                                                  : check_error(outcome.error, outcome.message));
+        }));
+    return std::map(users.begin(), users.end());
+}
+
 Result<void> decode_alter_scram_users(std::string_view body) {
-    return decode_outcomes(body, "AlterUserScramCredentials", 5, [](Reader& one) {
-        one.compact_string();  // the user
-        auto outcome = read_outcome(one);
-        return outcome.error == kNoSuchUser ? Outcome{}
-                                            : outcome;  // who is deleted already is gone
-    });
+    TRY(const auto outcomes, decode_scram_outcomes(body));
+    return first_refusal(outcomes);
 }
 
 }  // namespace ballast::kafka

@@ -9,8 +9,11 @@
 #include <boost/asio/bind_cancellation_slot.hpp>
 #include <boost/asio/cancellation_signal.hpp>
 #include <boost/asio/co_spawn.hpp>
+#include <boost/asio/executor_work_guard.hpp>
+#include <boost/asio/post.hpp>
 #include <boost/asio/thread_pool.hpp>
 #include <boost/asio/use_awaitable.hpp>
+#include <future>
 #include <type_traits>
 #include <utility>
 
@@ -26,14 +29,24 @@ boost::asio::awaitable<T> run_on(boost::asio::any_io_executor thread,
         net::bind_cancellation_slot(net::cancellation_slot(), net::use_awaitable));
 }
 
-// Runs what blocks on one of the pool's threads.
+// Runs what blocks on one of the pool's threads. With co_spawn(), the result would have to wait
+// behind the rest of the pool's queue.
 template <class Work>
 boost::asio::awaitable<std::invoke_result_t<Work>> run_blocking(boost::asio::thread_pool& pool,
                                                                 Work work) {
-    return run_on(pool.get_executor(),
-                  [](Work blocks) -> boost::asio::awaitable<std::invoke_result_t<Work>> {
-                      co_return blocks();
-                  }(std::move(work)));
+    namespace net = boost::asio;
+    std::packaged_task<std::invoke_result_t<Work>()> task(std::move(work));
+    auto result = task.get_future();
+    const auto home = co_await net::this_coro::executor;
+    const auto start = [&](auto resume) {
+        net::post(pool, [&task, guard = net::make_work_guard(home),
+                         resume = std::move(resume)]() mutable {
+            task();
+            net::post(guard.get_executor(), std::move(resume));
+        });
+    };
+    co_await net::async_initiate<const net::use_awaitable_t<>&, void()>(start, net::use_awaitable);
+    co_return result.get();
 }
 
 }  // namespace ballast

@@ -328,8 +328,11 @@ const Node* Node::find(std::string_view key) const {
 
 std::expected<Node, Failure> parse(std::string_view file, const Options& options) {
     const std::string text = without_mark(file);
-    if (text.size() > kMaxBytes) {
-        return std::unexpected(Failure{{1, 1}, "the file is larger than 1 MiB", ""});
+    if (text.size() > options.most_bytes) {
+        return std::unexpected(
+            Failure{{1, 1},
+                    "the file is larger than " + std::to_string(options.most_bytes >> 20U) + " MiB",
+                    ""});
     }
     if (!is_valid_utf8(text)) {
         return std::unexpected(

@@ -55,9 +55,10 @@ struct Options {
     bool last_value_wins = false;  // of a key that stands twice
     bool references = false;       // tags of YAML's own types, no-break spaces around plain scalars
     bool first_document = false;   // those behind it are passed over
+    std::size_t most_bytes = kMaxBytes;
 };
 
-// One document, in UTF-8 or with the mark of UTF-16, at most kMaxBytes and kMaxDepth deep. Empty
+// One document, in UTF-8 or with the mark of UTF-16, at most most_bytes and kMaxDepth deep. Empty
 // documents around it are skipped. Aliases and "<<" are expanded, within the limits of Anchors.
 // Refuses what makes a configuration mean two things: duplicate keys, tags, a second document,
 // keys that are no scalars, control characters (YAML 1.2.2, 5.1; yaml-cpp takes U+0004 for the end

@@ -36,6 +36,8 @@ struct AdminCluster {
     // By topic, where that operation has Kafka list the old and the new replicas together.
     std::map<std::string, std::int32_t> planned_factors = {};
     std::map<std::string, std::string> maintenances = {};  // The unfinished ones' IDs, by host.
+    // The event is written when the call returns, so it survives a crash after that.
+    std::function<void(const std::string&)> record_event = [](const std::string&) {};
 };
 
 std::vector<BrokerAgent> broker_agents(const AdminCluster& cluster);

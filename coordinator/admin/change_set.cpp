@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "coordinator/admin/declared/declaration_report.hpp"
 #include "coordinator/admin/declared/declaration_review.hpp"
 
 namespace ballast {
@@ -26,18 +27,51 @@ Result<void> for_each_change(const ChangeSet& changes, Visit visit) {
     return each(changes.acls);
 }
 
-// Kafka cannot validate ACLs.
-Result<void> validate_changes(KafkaAdmin& kafka, const ChangeSet& changes) {
-    TopicNames names;
-    for (const auto& topic : changes.new_topics) {
-        TRY_VOID(names.add(topic.name));
-    }
-    return for_each_change(changes, [&](const auto& change) -> Result<void> {
-        if constexpr (requires { kafka.validate(change); }) {
-            TRY_VOID(kafka.validate(change));
+// The error is that of the first change that failed, with the messages of some others.
+Result<void> summarize(const Outcomes& outcomes) {
+    std::vector<std::string> messages;
+    Result<void> first;
+    for (const auto& outcome : outcomes) {
+        if (!outcome && std::ranges::count(messages, outcome.error().message) == 0) {
+            messages.push_back(outcome.error().message);
+            first = first ? outcome : first;
         }
-        return {};
-    });
+    }
+    if (!first) {
+        first.error().message = summary_of(messages);
+    }
+    return first;
+}
+
+void note_approved(Overrides& overrides, const ApprovedChange& change) {
+    std::visit(
+        [&](const auto& approved) {
+            if constexpr (requires { overrides.note_change(*approved); }) {
+                overrides.note_change(*approved);
+            }
+        },
+        change);
+}
+
+// Stops after the first batch in which a change fails.
+Result<void> send_batches(KafkaAdmin& kafka, Overrides& overrides,
+                          const std::vector<ChangeBatch>& batches) {
+    std::ptrdiff_t made = 0;
+    for (const auto batch : batches) {
+        auto done = overrides.commit_each(
+            batch.size(), [&](std::size_t i) { note_approved(overrides, batch[i]); },
+            [&] { return kafka.send_batch(batch); });
+        made += std::ranges::count_if(done, [](const auto& one) { return one.has_value(); });
+        if (auto failed = summarize(done); !failed) {
+            if (made > 0) {
+                failed.error().message +=
+                    fmt::format("; {} other change(s) were already applied", made);
+                failed.error().is_partial = true;
+            }
+            return failed;
+        }
+    }
+    return {};
 }
 
 }  // namespace
@@ -65,22 +99,21 @@ Result<guard::Effects> make_changes(KafkaAdmin& kafka, Overrides overrides, Chan
     const guard::Consent most{
         .loss = true, .less_security = true, .is_session = consent.is_session};
     TRY_VOID(guard::check_consent(effects, is_preview ? most : consent));
-    TRY_VOID(validate_changes(kafka, changes));
-    int made = 0;
-    auto done = for_each_change(changes, [&](const auto& change) -> Result<void> {
-        TRY_VOID(note(change));
-        if (!is_preview) {
-            TRY(const auto approved, guard::approve(change, consent));
-            TRY_VOID(overrides.commit([&] { return kafka.send(approved); }));
-            ++made;
-        }
-        return {};
-    });
-    if (!done && made > 0) {
-        done.error().message += fmt::format("; {} other change(s) were already applied", made);
-        done.error().is_partial = true;
+    TopicNames names;
+    for (const auto& topic : changes.new_topics) {
+        TRY_VOID(names.add(topic.name));
     }
-    TRY_VOID(std::move(done));
+    std::vector<ApprovedChange> approved;
+    TRY_VOID(for_each_change(changes, [&](const auto& change) -> Result<void> {
+        TRY(auto approval, guard::approve(change, is_preview ? most : consent));
+        approved.emplace_back(std::move(approval));
+        return {};
+    }));
+    const auto batches = split_into_batches(approved);
+    for (const auto batch : batches) {
+        TRY_VOID(summarize(kafka.validate_batch(batch)));
+    }
+    TRY_VOID(is_preview ? for_each_change(changes, note) : send_batches(kafka, overrides, batches));
     std::ranges::move(overrides.warnings(), std::back_inserter(effects));
     return effects;
 }

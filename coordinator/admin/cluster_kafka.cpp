@@ -16,25 +16,48 @@ using kafka::ApiKey;
 
 constexpr std::chrono::seconds kLargeRequest{15};
 
-Result<void> ask_about_settings(const AdminCluster& cluster, const std::string& request) {
-    TRY(const auto results, ask_kafka(cluster, ApiKey::incremental_alter_configs, request,
-                                      kafka::decode_incremental_alter_configs, kLargeRequest));
-    for (const auto& result : results) {
-        TRY_VOID(kafka::check_error(result.error, result.message));
+Outcomes ask_about_settings(const AdminCluster& cluster, const std::vector<std::string>& names,
+                            const std::string& request) {
+    const auto results = ask_kafka(cluster, ApiKey::incremental_alter_configs, request,
+                                   kafka::decode_incremental_alter_configs, kLargeRequest);
+    if (!results) {
+        return Outcomes(names.size(), std::unexpected(results.error()));
     }
-    return {};
+    Result<std::map<std::string, Result<void>>> by_name;
+    for (const auto& result : *results) {
+        (*by_name)[result.resource.name] = kafka::check_error(result.error, result.message);
+    }
+    return outcomes_by_key(names, by_name);
 }
 
-Result<void> ask_about_quota(const AdminCluster& cluster, const std::string& request) {
-    auto done =
-        ask_kafka(cluster, ApiKey::alter_client_quotas, request, kafka::decode_alter_client_quotas);
-    if (!done && done.error().message.contains("Invalid configuration key")) {
-        done.error().message +=
-            "; users and clients take producer_byte_rate, consumer_byte_rate, "
-            "request_percentage and controller_mutation_rate, and --ip takes "
-            "connection_creation_rate";
+Outcomes ask_about_quotas(const AdminCluster& cluster, std::span<const guard::QuotaChange> quotas,
+                          const std::string& request) {
+    auto outcomes = outcomes_by_key(to_vector(quotas, &guard::QuotaChange::entity),
+                                    ask_kafka(cluster, ApiKey::alter_client_quotas, request,
+                                              kafka::decode_quota_outcomes, kLargeRequest));
+    for (auto& done : outcomes) {
+        if (!done && done.error().message.contains("Invalid configuration key")) {
+            done.error().message +=
+                "; users and clients take producer_byte_rate, consumer_byte_rate, "
+                "request_percentage and controller_mutation_rate, and --ip takes "
+                "connection_creation_rate";
+        }
     }
-    return done;
+    return outcomes;
+}
+
+Result<void> send_acls(const AdminCluster& cluster,
+                       const guard::Approved<guard::AclChange>& change) {
+    const auto requests = request_for(change);
+    for (const auto& request : requests.create) {
+        TRY_VOID(ask_kafka(cluster, ApiKey::create_acls, request, kafka::decode_create_acls,
+                           kLargeRequest));
+    }
+    for (const auto& request : requests.remove) {
+        TRY_VOID(ask_kafka(cluster, ApiKey::delete_acls, request, kafka::decode_delete_acls,
+                           kLargeRequest));
+    }
+    return {};
 }
 
 boost::asio::awaitable<Result<KafkaState>> read_scope(kafka::Exchange& exchange, ReadScope scope,
@@ -64,6 +87,7 @@ boost::asio::awaitable<Result<KafkaState>> read_scope(kafka::Exchange& exchange,
 
 Result<KafkaState> ClusterKafka::read(const ReadScope& scope) {
     TRY(document_, cluster_.document());
+    all_logins_.reset();
     const auto ask = [&](kafka::Exchange& exchange, kafka::CallLimit limit) {
         return read_scope(exchange, scope, limit);
     };
@@ -73,6 +97,16 @@ Result<KafkaState> ClusterKafka::read(const ReadScope& scope) {
 }
 
 Result<TopicDescription> ClusterKafka::describe(const std::string& topic) {
+    constexpr std::ptrdiff_t kDescribedAtOnce = 200;
+    if (!described_.contains(topic)) {
+        if (const auto first = std::ranges::find(expected_, topic); first != expected_.end()) {
+            TRY(described_, topics_.describe_all({first, std::ranges::next(first, kDescribedAtOnce,
+                                                                           expected_.end())}));
+        }
+    }
+    if (auto known = described_.extract(topic)) {
+        return std::move(known.mapped());
+    }
     TRY(auto description, topics_.describe(topic));
     if (description.in_force.empty()) {
         return fail(ErrorKind::unreachable, description.config_failure);
@@ -88,12 +122,16 @@ Result<UserState> ClusterKafka::read_user(const document::DeclaredUser& user,
     }
     // The broker that listed the logins may have lost this one. Writing the stored password would
     // then undo one that was set with Kafka's tools.
-    TRY(const auto mechanisms, ClusterIssuer(cluster_).mechanisms(user.name));
-    std::set<std::string> own;
-    for (const auto mechanism : mechanisms) {
-        own.insert(kafka::scram_login_name(user.name, mechanism));
+    if (!all_logins_) {
+        TRY(const auto users, describe_scram_users(cluster_));
+        auto& all = all_logins_.emplace();
+        for (const auto& one : users) {
+            for (const auto mechanism : one.mechanisms) {
+                all.insert(kafka::scram_login_name(one.name, mechanism));
+            }
+        }
     }
-    return read_declared_user(cluster_, document_, user, own);
+    return read_declared_user(cluster_, document_, user, *all_logins_);
 }
 
 Result<std::map<std::string, coordinator::GroupSettings>> ClusterKafka::read_groups(
@@ -130,74 +168,91 @@ Result<bool> ClusterKafka::has_client_topics() {
     });
 }
 
-Result<void> ClusterKafka::validate(const guard::TopicCreation& change) {
-    TRY_VOID(topics_.validate(change));
-    return topics_.check_message_limit(change);
+Outcomes ClusterKafka::validate_groups(std::span<const guard::GroupChange> changes) {
+    return ask_about_settings(cluster_, to_vector(changes, &guard::GroupChange::group),
+                              guard::validation_for(changes));
 }
 
-Result<void> ClusterKafka::validate(const guard::TopicChange& change) {
-    TRY_VOID(topics_.validate(change));
-    return topics_.check_message_limit(change);
-}
-
-Result<void> ClusterKafka::validate(const guard::BrokerChange& change) {
-    return ask_about_settings(cluster_, guard::validation_for(change));
-}
-
-Result<void> ClusterKafka::validate(const guard::GroupChange& change) {
-    return ask_about_settings(cluster_, guard::validation_for(change));
-}
-
-Result<void> ClusterKafka::validate(const guard::QuotaChange& change) {
-    return ask_about_quota(cluster_, guard::validation_for(change));
-}
-
-Result<void> ClusterKafka::validate(const document::DeclaredUser& user) {
-    return validate_declared_user(cluster_, document_, user);
-}
-
-Result<void> ClusterKafka::send(const Approved<guard::TopicCreation>& change) {
-    TRY_VOID(topics_.check_message_limit(*change));
-    return topics_.create(change);
-}
-
-Result<void> ClusterKafka::send(const Approved<guard::TopicChange>& change) {
-    TRY_VOID(topics_.check_message_limit(*change));
-    return topics_.alter(change);
-}
-
-Result<void> ClusterKafka::send(const Approved<guard::TopicDeletion>& change) {
-    return topics_.remove(change);
-}
-
-Result<void> ClusterKafka::send(const Approved<guard::BrokerChange>& change) {
-    return ask_about_settings(cluster_, request_for(change));
-}
-
-Result<void> ClusterKafka::send(const Approved<guard::GroupChange>& change) {
-    return ask_about_settings(cluster_, request_for(change));
-}
-
-Result<void> ClusterKafka::send(const Approved<guard::AclChange>& change) {
-    const auto requests = request_for(change);
-    for (const auto& request : requests.create) {
-        TRY_VOID(ask_kafka(cluster_, ApiKey::create_acls, request, kafka::decode_create_acls,
-                           kLargeRequest));
+template <class Change>
+Outcomes ClusterKafka::take(const std::vector<Approved<Change>>& changes, bool sends) {
+    using namespace guard;
+    const std::span approved(changes);
+    if constexpr (std::same_as<Change, TopicCreation> || std::same_as<Change, TopicChange>) {
+        auto outcomes =
+            to_vector(changes, [&](const auto& one) { return topics_.check_message_limit(*one); });
+        continue_batch(changes, outcomes, [&](std::span<const Approved<Change>> left) {
+            if constexpr (std::same_as<Change, TopicCreation>) {
+                return sends ? topics_.create(left) : topics_.validate(changes_in(left));
+            } else {
+                return sends ? topics_.alter(left) : topics_.validate(changes_in(left));
+            }
+        });
+        return outcomes;
+    } else if constexpr (std::same_as<Change, GroupChange>) {
+        const auto groups = changes_in(approved);
+        return sends ? ask_about_settings(cluster_, to_vector(groups, &GroupChange::group),
+                                          request_for(approved))
+                     : validate_groups(groups);
+    } else if constexpr (std::same_as<Change, QuotaChange>) {
+        const auto quotas = changes_in(approved);
+        return ask_about_quotas(cluster_, quotas,
+                                sends ? request_for(approved) : validation_for(quotas));
+    } else {
+        return to_vector(changes, [&](const Approved<Change>& one) {
+            if constexpr (std::same_as<Change, BrokerChange>) {
+                return ask_about_settings(cluster_, {""},
+                                          sends ? request_for(one) : validation_for(*one))
+                    .front();
+            } else if constexpr (std::same_as<Change, AclChange>) {
+                return sends ? send_acls(cluster_, one) : Result<void>();
+            } else {
+                return sends ? topics_.remove(one) : Result<void>();
+            }
+        });
     }
-    for (const auto& request : requests.remove) {
-        TRY_VOID(ask_kafka(cluster_, ApiKey::delete_acls, request, kafka::decode_delete_acls,
-                           kLargeRequest));
+}
+
+Outcomes ClusterKafka::take(const std::vector<DeclaredUserChange>& users, bool sends) {
+    return sends ? change_declared_users(cluster_, document_, users)
+                 : validate_declared_users(cluster_, document_, users);
+}
+
+// A batch of topics has both creations and alterations.
+Outcomes ClusterKafka::take_batch(ChangeBatch batch, bool sends) {
+    Outcomes outcomes(batch.size());
+    std::set<std::size_t> taken;
+    for (const auto& first : batch) {
+        if (!taken.insert(first.index()).second) {
+            continue;
+        }
+        const auto is_alike = [&](const ApprovedChange& one) {
+            return one.index() == first.index();
+        };
+        continue_batch(batch, outcomes, is_alike, [&](const std::vector<ApprovedChange>& alike) {
+            return std::visit(
+                [&]<class Kind>(const Kind&) {
+                    return take(
+                        to_vector(alike,
+                                  [](const ApprovedChange& one) { return std::get<Kind>(one); }),
+                        sends);
+                },
+                first);
+        });
     }
-    return {};
+    return outcomes;
 }
 
-Result<void> ClusterKafka::send(const Approved<guard::QuotaChange>& change) {
-    return ask_about_quota(cluster_, request_for(change));
+Outcomes ClusterKafka::validate_batch(ChangeBatch batch) {
+    return take_batch(batch, false);
 }
 
-Result<void> ClusterKafka::send(const Approved<guard::UserChange>& change,
-                                const document::DeclaredUser& user, const UserState& found) {
-    return change_declared_user(cluster_, document_, change, user, found);
+Outcomes ClusterKafka::send_batch(ChangeBatch batch) {
+    if (batch.size() > 1 || announces_ == Announces::all) {
+        for (const auto& event : announcements_of(batch)) {
+            cluster_.record_event(event);
+        }
+    }
+    return take_batch(batch, true);
 }
 
 }  // namespace ballast

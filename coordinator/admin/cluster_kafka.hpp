@@ -9,11 +9,15 @@ namespace ballast {
 // The cluster outlives it.
 class ClusterKafka final : public KafkaAdmin {
   public:
-    explicit ClusterKafka(const AdminCluster& cluster)
-        : cluster_(cluster), topics_(broker_agents(cluster), {}) {}
+    // Which batches get an event before they are sent, which a crash then cannot lose.
+    enum class Announces : std::uint8_t { of_several, all };
+
+    explicit ClusterKafka(const AdminCluster& cluster, Announces announces = Announces::of_several)
+        : cluster_(cluster), announces_(announces), topics_(broker_agents(cluster), {}) {}
 
     Result<KafkaState> read(const ReadScope& scope) override;
     Result<TopicDescription> describe(const std::string& topic) override;
+    void will_describe(std::vector<std::string> topics) override { expected_ = std::move(topics); }
     Result<UserState> read_user(const document::DeclaredUser& user,
                                 const std::set<std::string>& logins) override;
     Result<std::map<std::string, coordinator::GroupSettings>> read_groups(
@@ -21,27 +25,23 @@ class ClusterKafka final : public KafkaAdmin {
     guard::AclContext acl_context() override;
     Result<bool> has_client_topics() override;
 
-    Result<void> validate(const guard::TopicCreation& change) override;
-    Result<void> validate(const guard::TopicChange& change) override;
-    Result<void> validate(const guard::BrokerChange& change) override;
-    Result<void> validate(const guard::QuotaChange& change) override;
-    Result<void> validate(const guard::GroupChange& change) override;
-    Result<void> validate(const document::DeclaredUser& user) override;
-
-    Result<void> send(const Approved<guard::TopicCreation>& change) override;
-    Result<void> send(const Approved<guard::TopicChange>& change) override;
-    Result<void> send(const Approved<guard::TopicDeletion>& change) override;
-    Result<void> send(const Approved<guard::BrokerChange>& change) override;
-    Result<void> send(const Approved<guard::GroupChange>& change) override;
-    Result<void> send(const Approved<guard::AclChange>& change) override;
-    Result<void> send(const Approved<guard::QuotaChange>& change) override;
-    Result<void> send(const Approved<guard::UserChange>& change, const document::DeclaredUser& user,
-                      const UserState& found) override;
+    Outcomes validate_batch(ChangeBatch batch) override;
+    Outcomes validate_groups(std::span<const guard::GroupChange> changes) override;
+    Outcomes send_batch(ChangeBatch batch) override;
 
   private:
     const AdminCluster& cluster_;
+    Announces announces_;
     TopicClient topics_;
-    document::Document document_;  // read() loads it for the calls about users.
+    document::Document document_;                      // read() loads it for the calls about users.
+    std::optional<std::set<std::string>> all_logins_;  // on any broker, since read()
+    std::vector<std::string> expected_;
+    std::map<std::string, TopicDescription> described_;
+
+    template <class Change>
+    Outcomes take(const std::vector<Approved<Change>>& changes, bool sends);
+    Outcomes take(const std::vector<DeclaredUserChange>& users, bool sends);
+    Outcomes take_batch(ChangeBatch batch, bool sends);
 };
 
 // Sends one request to the first broker that answers.

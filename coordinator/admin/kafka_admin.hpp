@@ -2,6 +2,7 @@
 // simulation. All calls block.
 #pragma once
 
+#include "coordinator/admin/change_batch.hpp"
 #include "coordinator/admin/topics/topic_client.hpp"
 #include "coordinator/guard/guard.hpp"
 #include "coordinator/inventory/group_settings.hpp"
@@ -19,17 +20,6 @@ struct KafkaState {
     std::map<std::string, kafka::Topic> topics;
 };
 
-struct UserState {
-    bool exists = false;  // Kafka or the coordinator has a credential.
-    bool is_in_kafka = false;
-    bool needs_password = false;
-    bool needs_certificate = false;  // It has none, or it expires soon or is of an earlier CA.
-    bool differs_from_file = false;  // Its password file has another password.
-    std::string file_fingerprint = {};
-    // It is that of the password that the file would replace, or that a deletion would discard.
-    std::string stored_fingerprint = {};
-};
-
 class KafkaAdmin {
   public:
     template <class Change>
@@ -40,6 +30,8 @@ class KafkaAdmin {
     virtual Result<KafkaState> read(const ReadScope& scope) = 0;
     // Fails if the effective settings cannot be read.
     virtual Result<TopicDescription> describe(const std::string& topic) = 0;
+    // Announces that describe() will be called for some of these topics, in this order.
+    virtual void will_describe(std::vector<std::string> /*topics*/) {}
     // `logins` are those of the inventory.
     virtual Result<UserState> read_user(const document::DeclaredUser& user,
                                         const std::set<std::string>& logins) = 0;
@@ -50,23 +42,11 @@ class KafkaAdmin {
     // Whether there is any topic besides the internal ones.
     virtual Result<bool> has_client_topics() = 0;
 
-    // These return the refusal that the change would get.
-    virtual Result<void> validate(const guard::TopicCreation& change) = 0;
-    virtual Result<void> validate(const guard::TopicChange& change) = 0;
-    virtual Result<void> validate(const guard::BrokerChange& change) = 0;
-    virtual Result<void> validate(const guard::GroupChange& change) = 0;
-    virtual Result<void> validate(const guard::QuotaChange& change) = 0;
-    virtual Result<void> validate(const document::DeclaredUser& user) = 0;
-
-    virtual Result<void> send(const Approved<guard::TopicCreation>& change) = 0;
-    virtual Result<void> send(const Approved<guard::TopicChange>& change) = 0;
-    virtual Result<void> send(const Approved<guard::TopicDeletion>& change) = 0;
-    virtual Result<void> send(const Approved<guard::BrokerChange>& change) = 0;
-    virtual Result<void> send(const Approved<guard::GroupChange>& change) = 0;
-    virtual Result<void> send(const Approved<guard::AclChange>& change) = 0;
-    virtual Result<void> send(const Approved<guard::QuotaChange>& change) = 0;
-    virtual Result<void> send(const Approved<guard::UserChange>& change,
-                              const document::DeclaredUser& user, const UserState& found) = 0;
+    // These return the refusal that each change would get. Kafka cannot validate ACLs or deletions.
+    virtual Outcomes validate_batch(ChangeBatch batch) = 0;
+    virtual Outcomes validate_groups(std::span<const guard::GroupChange> changes) = 0;
+    // It takes a batch of split_into_batches(), or a part of one.
+    virtual Outcomes send_batch(ChangeBatch batch) = 0;
 };
 
 }  // namespace ballast

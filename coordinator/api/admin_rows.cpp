@@ -12,6 +12,10 @@
 namespace ballast::coordinator {
 namespace {
 
+bool only_reads(const AdminRoute& route) {
+    return route.api.route.method == "GET" || route.api.route.only_reads;
+}
+
 // A refused or invalid request has changed nothing, unless it says so. Any other failure may have.
 std::string event_of(const AdminRoute& route, const http::Request& request,
                      const Result<AdminAnswer>& answer) {
@@ -21,44 +25,100 @@ std::string event_of(const AdminRoute& route, const http::Request& request,
     const auto& error = answer.error();
     const bool is_rejected = error.kind == ErrorKind::invalid || error.kind == ErrorKind::refused ||
                              error.kind == ErrorKind::not_found;
-    if (request.method == "GET" || route.api.route.only_reads ||
-        (is_rejected && !error.is_partial)) {
+    if (only_reads(route) || (is_rejected && !error.is_partial)) {
         return {};
     }
     return fmt::format("{} {} failed and may have been applied in part: {}", request.method,
                        request.path, error.message);
 }
 
+Error client_hung_up() {
+    return {ErrorKind::unreachable, "the client closed its connection", "CONNECTION_CLOSED"};
+}
+
+// It ends a read at its next request to Kafka once the client is gone.
+class AgentForClient final : public agent_api::Agent {
+  public:
+    AgentForClient(std::unique_ptr<agent_api::Agent> agent, std::stop_token hang_up)
+        : agent_(std::move(agent)), hang_up_(std::move(hang_up)) {}
+
+    boost::asio::awaitable<Result<std::string>> ask(http::ClientRequest request,
+                                                    std::chrono::milliseconds limit) override {
+        if (hang_up_.stop_requested()) {
+            co_return std::unexpected(client_hung_up());
+        }
+        co_return co_await agent_->ask(std::move(request), limit);
+    }
+
+  private:
+    std::unique_ptr<agent_api::Agent> agent_;
+    std::stop_token hang_up_;
+};
+
+std::string with_caller(const std::string& event, const http::Peer& peer) {
+    return event.empty()
+               ? event
+               : fmt::format("{} (by {})", event, peer.name.empty() ? peer.address : peer.name);
+}
+
+Result<AdminAnswer> call_for_client(const AdminRoute& route, const AdminCluster& cluster,
+                                    const http::Request& request) {
+    if (request.hang_up.stop_requested()) {
+        return std::unexpected(client_hung_up());
+    }
+    auto own = cluster;
+    own.record_event = [&](const std::string& event) {
+        cluster.record_event(with_caller(event, request.peer));
+    };
+    if (only_reads(route)) {
+        own.agents = [&](const NodeIdentity& node) {
+            return std::make_unique<AgentForClient>(cluster.agents(node), request.hang_up);
+        };
+    }
+    return call_route(route, own, request);
+}
+
+// Only the coordinator's periodic readings show a stall.
+void add_group_stalls(const Usage& usage, Json::Value& body) {
+    if (!usage.lag.taken) {
+        return;
+    }
+    if (!body.isMember("groups")) {
+        add_stalls(usage.lag.groups, body);
+        return;
+    }
+    for (auto& group : body["groups"]) {
+        add_stalls(usage.lag.groups, group);
+    }
+}
+
 boost::asio::awaitable<http::Response> serve_admin(ApiParts& parts, const AdminRoute& route,
                                                    http::Request request) {
+    constexpr std::size_t kLargeBody = std::size_t{256} << 10U;
+    const bool shows_stalls =
+        request.method == "GET" && (request.path == "/v1/group" || request.path == "/v1/groups");
     Result<AdminAnswer> answer;
-    // The worker records the event, because this coroutine ends early if the client goes away.
-    const auto done = co_await parts.administer([&](const AdminCluster& cluster) {
-        answer = call_route(route, cluster, request);
-        const auto& peer = request.peer;
-        const auto event = event_of(route, request, answer);
-        return event.empty()
-                   ? event
-                   : fmt::format("{} (by {})", event, peer.name.empty() ? peer.address : peer.name);
-    });
+    // The worker records the event, because this coroutine ends early if the server stops. It also
+    // writes the text, which would delay the event loop.
+    const auto work = [&](const AdminCluster& cluster) {
+        answer = call_for_client(route, cluster, request);
+        if (answer && !route.api.answer.empty() && !shows_stalls) {
+            answer->bytes = http::json_response(std::exchange(answer->body, {})).body;
+        }
+        return with_caller(event_of(route, request, answer), request.peer);
+    };
+    const auto done = co_await (parts.serve ? parts.serve(work, request.body.size() > kLargeBody)
+                                            : parts.administer(work));
     if (!done || !answer) {
         co_return http::error_response(done ? answer.error() : done.error());
     }
-    if (route.api.answer.empty()) {
-        co_return http::Response{.content_type = route.api.content_type,
-                                 .body = std::move(answer->bytes)};
+    if (shows_stalls) {
+        add_group_stalls(parts.usage, answer->body);
+        co_return http::json_response(answer->body);
     }
-    // Only the coordinator's periodic readings show a stall.
-    if (const auto& lag = parts.usage.lag; lag.taken && request.method == "GET") {
-        if (request.path == "/v1/group") {
-            add_stalls(lag.groups, answer->body);
-        } else if (request.path == "/v1/groups") {
-            for (auto& group : answer->body["groups"]) {
-                add_stalls(lag.groups, group);
-            }
-        }
-    }
-    co_return http::json_response(answer->body, route.api.status);
+    co_return http::Response{.status = route.api.status,
+                             .content_type = route.api.content_type,
+                             .body = std::move(answer->bytes)};
 }
 
 }  // namespace
@@ -68,6 +128,7 @@ std::vector<ApiOperation> make_admin_rows(ApiParts& parts) {
     for (const auto* const table : {&admin_routes(), &mirror::mirror_routes()}) {
         for (const auto& route : *table) {
             rows.push_back(route.api);
+            rows.back().route.notices_hang_up = only_reads(route);
             rows.back().route.handler = http::Handler([&parts, &route](http::Request request) {
                 return serve_admin(parts, route, std::move(request));
             });

@@ -1,7 +1,11 @@
 #include "coordinator/api/route_guards.hpp"
 
+#include <fmt/format.h>
+#include <algorithm>
+#include <array>
 #include <utility>
 
+#include "common/base/json_values.hpp"
 #include "common/document/document.hpp"
 #include "common/document/secrets.hpp"
 #include "common/http/envelope.hpp"
@@ -72,6 +76,32 @@ void refuse_sessions(ApiOperation& operation, const Access& access) {
     };
 }
 
+// These answer from memory. Probes, nodes that shut down and whoever watches an operation need
+// them.
+bool is_vital(const ApiOperation& operation) {
+    constexpr auto kIds = std::to_array<std::string_view>(
+        {"isAlive", "metrics", "getHealth", "getCluster", "listNodes", "mayStop", "depart",
+         "getRack", "getBirth", "getQuorumRecovery", "listOperations", "getOperation",
+         "watchOperation", "pauseOperation", "resumeOperation", "cancelOperation"});
+    return std::ranges::count(kIds, operation.id) > 0;
+}
+
+// A parsed value takes up to 160 bytes, however short its text is.
+void limit_values(ApiOperation& operation) {
+    static constexpr std::size_t kMostValues = 1'000'000;
+    auto* const handler = std::get_if<http::Handler>(&operation.route.handler);
+    if (handler == nullptr || operation.route.body_limit < kMostValues) {
+        return;
+    }
+    *handler = [inner = std::move(*handler)](Request request) {
+        return has_more_json_values(request.body, kMostValues)
+                   ? answer_now(http::error_response(
+                         413, "BODY_TOO_LARGE",
+                         fmt::format("the request body has more than {} JSON values", kMostValues)))
+                   : inner(std::move(request));
+    };
+}
+
 }  // namespace
 
 Response no_view() {
@@ -86,6 +116,8 @@ net::awaitable<Response> answer_now(Response response) {
 }
 
 void guard_route(ApiOperation& operation, const ApiParts& parts) {
+    operation.route.is_vital = is_vital(operation);
+    limit_values(operation);
     refuse_when_outdated(operation, parts);
     check_queries(operation);
     if (!operation.session_refusal.empty()) {

@@ -466,6 +466,9 @@ std::vector<http::Route> make_metrics_routes(ApiParts& parts) {
 http::ServerOptions api_server_options() {
     http::ServerOptions options;
     options.connections_per_address = options.connections / 2;
+    options.turned_away = 256;
+    options.held_bytes = std::size_t{32} << 20U;
+    options.idle_yields = std::chrono::seconds{2};
     return options;
 }
 

@@ -51,6 +51,9 @@ struct ApiParts : GateParts {
     tls::Context agent_context = {};
     std::string sha256 = {};  // of the coordinator's program
     Usage usage = {};
+    // As `administer`, on threads that only the API's clients wait for. Large requests run one at a
+    // time. If it is empty, they use `administer`.
+    std::function<boost::asio::awaitable<Result<void>>(AdminWork, bool is_large)> serve = {};
 };
 
 // The API alone, for its document and its tests.

@@ -5,9 +5,11 @@
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 #include <utility>
 
 #include "common/base/bytes.hpp"
+#include "common/base/collect.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/replication_password.hpp"
 #include "common/document/listeners.hpp"
@@ -166,7 +168,10 @@ Result<std::string> UserAccounts::create(const std::string& name) {
                                 "credentials",
                                 name));
     }
-    if (auto done = issue(name, in_kafka, required_.certificate && !has_certificate); !done) {
+    if (auto done =
+            issue_all({issuance_for(name, in_kafka, required_.certificate && !has_certificate)})
+                .front();
+        !done) {
         return std::unexpected(left_unfinished(std::move(done).error(), "create", name));
     }
     // Kafka does not reveal whether its password is the one from the interrupted command.
@@ -190,7 +195,7 @@ Result<std::string> UserAccounts::rotate(const std::string& name, const UserStep
     // The new certificate must begin after those that are revoked.
     auto done = revoke ? revoke() : Result<void>();
     if (done) {
-        done = issue(name, in_kafka, required_.certificate);
+        done = issue_all({issuance_for(name, in_kafka, required_.certificate)}).front();
     }
     if (!done) {
         return std::unexpected(
@@ -226,14 +231,16 @@ Result<std::vector<ScramMechanism>> UserAccounts::check_completion(const std::st
     return in_kafka;
 }
 
-Result<void> UserAccounts::complete(const std::string& name, std::string password) {
+Result<Issuance> UserAccounts::plan_completion(const std::string& name, std::string password) {
     TRY(const auto in_kafka, check_completion(name, !password.empty()));
     const auto here = files(name);
     if (password.empty() && !here.pending_password && here.password) {
         TRY(const auto stored, read_file(users_ / name / kUserPassword));
         password = trim(stored);
     }
-    return issue(name, in_kafka, required_.certificate, password);
+    auto issuance = issuance_for(name, in_kafka, required_.certificate);
+    issuance.password = std::move(password);
+    return issuance;
 }
 
 Result<std::string> UserAccounts::remove(const std::string& name, const RemovalSteps& steps) {
@@ -268,48 +275,91 @@ Result<void> UserAccounts::remove_files(const std::string& name) {
     if (std::filesystem::remove_all(folder, error); error) {
         return std::unexpected(system_error("cannot remove " + folder.string(), error.value()));
     }
-    return save_or_restore(name, before);
+    return save_or_restore({{name, before}});
 }
 
-// `mechanisms` are those that Kafka has: the old password must not stay valid with any of them.
-Result<void> UserAccounts::issue(const std::string& name, std::vector<ScramMechanism> mechanisms,
-                                 bool with_certificate, const std::string& given) {
-    const auto folder = users_ / name;
-    TRY(const auto before, read_credential_files(folder));
-    TRY_VOID(make_folders(folder, kPrivateFolder));
-    if (with_certificate) {
-        TRY_VOID(write_certificate(name));
-    }
+// The old password must not stay valid with any mechanism that Kafka has.
+Issuance UserAccounts::issuance_for(const std::string& name, std::vector<ScramMechanism> in_kafka,
+                                    bool with_certificate) const {
     if (required_.mechanisms.empty()) {
-        return save_or_restore(name, before);
+        in_kafka.clear();
     }
     for (const auto mechanism : required_.mechanisms) {
-        if (std::ranges::find(mechanisms, mechanism) == mechanisms.end()) {
-            mechanisms.push_back(mechanism);
+        if (std::ranges::count(in_kafka, mechanism) == 0) {
+            in_kafka.push_back(mechanism);
         }
     }
-    TRY(auto password, pending_password(name, given));
-    TRY(const auto with_pending, read_credential_files(folder));
+    return {.user = name, .mechanisms = std::move(in_kafka), .with_certificate = with_certificate};
+}
+
+Result<void> UserAccounts::prepare(Issuance& issuance) {
+    TRY_VOID(make_folders(users_ / issuance.user, kPrivateFolder));
+    if (issuance.with_certificate) {
+        TRY_VOID(write_certificate(issuance.user));
+    }
+    if (!issuance.mechanisms.empty()) {
+        TRY(issuance.password, pending_password(issuance.user, issuance.password));
+    }
+    return {};
+}
+
+Outcomes UserAccounts::issue_all(std::vector<Issuance> users) {
+    using Some = std::vector<Issuance*>;
+    const auto all = to_vector(std::views::iota(users.data(), users.data() + users.size()));
+    Outcomes outcomes(all.size());
+    // Changes the files of each user, and then saves them all.
+    const auto change_files = [&](const Some& some, const auto& change) {
+        std::map<std::string, CredentialFiles> before;
+        auto changed = to_vector(some, [&](Issuance* one) -> Result<void> {
+            TRY(auto present, read_credential_files(users_ / one->user));
+            TRY_VOID(change(*one));
+            before[one->user] = std::move(present);
+            return {};
+        });
+        continue_batch(some, changed, [&](const Some& left) {
+            return Outcomes(left.size(), save_or_restore(before));
+        });
+        return changed;
+    };
     // Kafka must never get a password that would be lost with the coordinator.
-    auto done = save_or_restore(name, before);
-    for (auto mechanism = mechanisms.begin(); done && mechanism != mechanisms.end(); ++mechanism) {
-        done = issuer_.set_password(name, *mechanism, password);
+    continue_batch(all, outcomes, [&](const Some& some) {
+        return change_files(some, [&](Issuance& one) { return prepare(one); });
+    });
+    for (const auto mechanism : {ScramMechanism::sha_256, ScramMechanism::sha_512}) {
+        const auto needs_it = [&](const Issuance* one) {
+            return std::ranges::count(one->mechanisms, mechanism) > 0;
+        };
+        continue_batch(all, outcomes, needs_it, [&](const Some& some) {
+            return issuer_.set_passwords(mechanism, to_vector(some, [](const Issuance* one) {
+                                             return kafka::ScramPassword{
+                                                 one->user, one->password, {}};
+                                         }));
+        });
     }
-    // Not rename_durably(): where that fails, it removes the only copy.
-    if (done) {
-        done = write_file_durably(folder / kUserPassword, password + "\n", kPrivateFile, calls_);
+    const auto confirm = [&](const Issuance& one) -> Result<void> {
+        // Not rename_durably(): where that fails, it removes the only copy.
+        TRY_VOID(write_file_durably(users_ / one.user / kUserPassword, one.password + "\n",
+                                    kPrivateFile, calls_));
+        calls_.unlink(users_ / one.user /
+                      kUserPendingPassword);  // If it stays, files() knows it as confirmed.
+        return {};
+    };
+    continue_batch(
+        all, outcomes, [](const Issuance* one) { return !one->mechanisms.empty(); },
+        [&](const Some& some) { return change_files(some, confirm); });
+    for (auto& one : users) {
+        OPENSSL_cleanse(one.password.data(), one.password.size());
     }
-    OPENSSL_cleanse(password.data(), password.size());
-    TRY_VOID(std::move(done));
-    calls_.unlink(folder / kUserPendingPassword);  // if it stays, files() knows it as confirmed
-    return save_or_restore(name, with_pending);
+    return outcomes;
 }
 
 // A change that cannot be saved is undone, so that repeating the command saves it.
-Result<void> UserAccounts::save_or_restore(const std::string& name, const CredentialFiles& before) {
+Result<void> UserAccounts::save_or_restore(const std::map<std::string, CredentialFiles>& before) {
     auto saved = issuer_.save();
     if (!saved) {
-        TRY_VOID(write_credential_files(users_ / name, before, calls_));
+        for (const auto& [name, files] : before) {
+            TRY_VOID(write_credential_files(users_ / name, files, calls_));
+        }
     }
     return saved;
 }

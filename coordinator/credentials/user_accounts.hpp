@@ -6,11 +6,13 @@
 #include <filesystem>
 #include <functional>
 #include <map>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "common/base/files.hpp"
+#include "common/base/outcomes.hpp"
 #include "common/base/result.hpp"
 #include "common/kafka/scram_users.hpp"
 #include "common/tls/authority.hpp"
@@ -48,8 +50,9 @@ class CredentialIssuer {
     virtual ~CredentialIssuer() = default;
     // Empty where Kafka does not know the user.
     virtual Result<std::vector<kafka::ScramMechanism>> mechanisms(const std::string& user) = 0;
-    virtual Result<void> set_password(const std::string& user, kafka::ScramMechanism mechanism,
-                                      std::string_view password) = 0;
+    // It chooses the salts.
+    virtual Outcomes set_passwords(kafka::ScramMechanism mechanism,
+                                   std::vector<kafka::ScramPassword> passwords) = 0;
     virtual Result<void> delete_password(const std::string& user,
                                          kafka::ScramMechanism mechanism) = 0;
     virtual Result<tls::Credentials> issue_certificate(const std::string& user) = 0;
@@ -90,6 +93,14 @@ struct RemovalSteps {
     UserStep remove_rights = [] { return Result<void>(); };
 };
 
+// What one user is about to get.
+struct Issuance {
+    std::string user;
+    std::vector<kafka::ScramMechanism> mechanisms;  // If there is none, the password stays.
+    bool with_certificate = false;
+    std::string password = {};  // If it is empty, one is generated.
+};
+
 // The caller makes sure that only one process changes users at a time. The methods that change a
 // user return the text for standard output. Errors: invalid (the name), not_found, refused, io, and
 // those of the issuer.
@@ -103,10 +114,12 @@ class UserAccounts {
     // `revoke` ends the earlier credentials. Without it, the text says what stays valid.
     Result<std::string> rotate(const std::string& name, const UserStep& revoke = {});
     Result<std::string> remove(const std::string& name, const RemovalSteps& steps = {});
-    // Issues what is required. Kafka gets `password`, or else the one that is stored; only a user
+    // Plans what is required. Kafka gets `password`, or else the one that is stored; only a user
     // that Kafka does not know gets a generated one.
-    Result<void> complete(const std::string& name, std::string password);
-    // Returns the refusal that complete() would get, or else the mechanisms that Kafka has.
+    Result<Issuance> plan_completion(const std::string& name, std::string password);
+    // Saves the files of all users together, and sends one request for each mechanism.
+    Outcomes issue_all(std::vector<Issuance> users);
+    // Returns the refusal that plan_completion() would get, or else the mechanisms that Kafka has.
     Result<std::vector<kafka::ScramMechanism>> check_completion(const std::string& name,
                                                                 bool has_password);
 
@@ -119,9 +132,10 @@ class UserAccounts {
     FileCalls& calls_;
 
     Result<std::vector<kafka::ScramMechanism>> check_and_look_up(const std::string& name);
-    Result<void> issue(const std::string& name, std::vector<kafka::ScramMechanism> mechanisms,
-                       bool with_certificate, const std::string& given = {});
-    Result<void> save_or_restore(const std::string& name, const CredentialFiles& before);
+    Issuance issuance_for(const std::string& name, std::vector<kafka::ScramMechanism> in_kafka,
+                          bool with_certificate) const;
+    Result<void> prepare(Issuance& issuance);
+    Result<void> save_or_restore(const std::map<std::string, CredentialFiles>& before);
     Result<void> remove_files(const std::string& name);
     Result<void> write_certificate(const std::string& name);
     Result<std::string> pending_password(const std::string& name, const std::string& given);

@@ -34,21 +34,36 @@ std::string encode_settings(kafka::ConfigResource resource,
         {.resources = {changes_of(std::move(resource), settings)}, .validate_only = validate_only});
 }
 
-TopicRequests encode_topic_change(const TopicChange& change, milliseconds timeout,
-                                  bool validate_only) {
-    TopicRequests requests;
-    if (!change.settings.empty()) {
-        requests.alter_configs = encode_settings({kafka::ResourceType::topic, change.topic},
-                                                 change.settings, validate_only);
+TopicRequests encode_topic_changes(std::span<const TopicChange> changes, milliseconds timeout,
+                                   bool validate_only) {
+    kafka::IncrementalAlterConfigs settings{.validate_only = validate_only};
+    std::vector<kafka::CreatePartitions> partitions;
+    for (const auto& change : changes) {
+        if (!change.settings.empty()) {
+            settings.resources.push_back(
+                changes_of({kafka::ResourceType::topic, change.topic}, change.settings));
+        }
+        if (change.adds_partitions()) {
+            partitions.push_back({.topic = change.topic,
+                                  .count = change.partitions_to,
+                                  .timeout = timeout,
+                                  .validate_only = validate_only});
+        }
     }
-    if (change.adds_partitions()) {
-        requests.create_partitions =
-            kafka::encode_create_partitions({.topic = change.topic,
-                                             .count = change.partitions_to,
-                                             .timeout = timeout,
-                                             .validate_only = validate_only});
-    }
-    return requests;
+    return {.alter_configs =
+                settings.resources.empty() ? "" : kafka::encode_incremental_alter_configs(settings),
+            .create_partitions =
+                partitions.empty() ? "" : kafka::encode_create_partitions_of(partitions)};
+}
+
+std::string encode_group_changes(std::span<const GroupChange> changes, bool validate_only) {
+    return kafka::encode_incremental_alter_configs(
+        {.resources = to_vector(changes,
+                                [](const GroupChange& change) {
+                                    return changes_of({kafka::ResourceType::group, change.group},
+                                                      change.settings);
+                                }),
+         .validate_only = validate_only});
 }
 
 // A batch ends before a resource that overlaps with none in it, unless the overlapping resources
@@ -81,8 +96,8 @@ std::vector<std::string> encode_acls(std::vector<kafka::Acl> acls, std::ptrdiff_
 
 }  // namespace
 
-std::string request_for(const Approved<TopicCreation>& change, milliseconds timeout) {
-    return kafka::encode_create_topics({.topics = {*change}, .timeout = timeout});
+std::string request_for(std::span<const Approved<TopicCreation>> changes, milliseconds timeout) {
+    return kafka::encode_create_topics({.topics = changes_in(changes), .timeout = timeout});
 }
 
 // Kafka refuses an ID that is gone, so a topic that was created again in the meantime stays.
@@ -93,17 +108,12 @@ std::string request_for(const Approved<TopicDeletion>& change, milliseconds time
                : kafka::encode_delete_topics({.timeout = timeout, .ids = {change->id}});
 }
 
-TopicRequests request_for(const Approved<TopicChange>& change, milliseconds timeout) {
-    return encode_topic_change(*change, timeout, false);
+TopicRequests request_for(std::span<const Approved<TopicChange>> changes, milliseconds timeout) {
+    return encode_topic_changes(changes_in(changes), timeout, false);
 }
 
 std::string request_for(std::span<const Approved<TopicChange>> changes) {
-    kafka::IncrementalAlterConfigs request;
-    for (const auto& change : changes) {
-        request.resources.push_back(
-            changes_of({kafka::ResourceType::topic, change->topic}, change->settings));
-    }
-    return kafka::encode_incremental_alter_configs(request);
+    return request_for(changes, {}).alter_configs;
 }
 
 std::string request_for(const Approved<Truncation>& change,
@@ -124,8 +134,8 @@ AclRequests request_for(const Approved<AclChange>& change) {
             .remove = encode_acls(change->removed, 500, kafka::encode_delete_acls)};
 }
 
-std::string request_for(const Approved<QuotaChange>& change) {
-    return kafka::encode_alter_client_quotas(*change);
+std::string request_for(std::span<const Approved<QuotaChange>> changes) {
+    return kafka::encode_alter_client_quotas(changes_in(changes), false);
 }
 
 std::string request_for(const Approved<UserChange>& change, kafka::ScramMechanism mechanism,
@@ -135,40 +145,54 @@ std::string request_for(const Approved<UserChange>& change, kafka::ScramMechanis
                : kafka::encode_set_scram_user(change->user, mechanism, password, salt);
 }
 
+Result<std::string> request_for(std::span<const Approved<UserChange>> changes,
+                                kafka::ScramMechanism mechanism,
+                                std::span<const kafka::ScramPassword> passwords) {
+    for (const auto& one : passwords) {
+        if (std::ranges::none_of(changes, [&](const auto& change) {
+                return change->user == one.user && change->kind != UserChange::Kind::remove;
+            })) {
+            return fail(ErrorKind::internal,
+                        "this change of user " + std::string(one.user) + " has no approval",
+                        "NOT_APPROVED");
+        }
+    }
+    return kafka::encode_set_scram_users(mechanism, passwords);
+}
+
 std::string request_for(const Approved<OffsetChange>& change) {
     return change->is_share_group
                ? kafka::encode_alter_share_offsets(change->group, change->offsets)
                : kafka::encode_offset_commit(change->group, change->offsets);
 }
 
-std::string request_for(const Approved<GroupChange>& change) {
-    return encode_settings({kafka::ResourceType::group, change->group}, change->settings, false);
+std::string request_for(std::span<const Approved<GroupChange>> changes) {
+    return encode_group_changes(changes_in(changes), false);
 }
 
 std::string request_for(const Approved<GroupDeletion>& change) {
     return kafka::encode_delete_groups({change->group});
 }
 
-std::string validation_for(const TopicCreation& change, milliseconds timeout) {
+std::string validation_for(std::span<const TopicCreation> changes, milliseconds timeout) {
     return kafka::encode_create_topics(
-        {.topics = {change}, .timeout = timeout, .validate_only = true});
+        {.topics = {changes.begin(), changes.end()}, .timeout = timeout, .validate_only = true});
 }
 
-TopicRequests validation_for(const TopicChange& change, milliseconds timeout) {
-    return encode_topic_change(change, timeout, true);
+TopicRequests validation_for(std::span<const TopicChange> changes, milliseconds timeout) {
+    return encode_topic_changes(changes, timeout, true);
 }
 
 std::string validation_for(const BrokerChange& change) {
     return encode_settings({kafka::ResourceType::broker, ""}, change.settings, true);
 }
 
-std::string validation_for(const GroupChange& change) {
-    return encode_settings({kafka::ResourceType::group, change.group}, change.settings, true);
+std::string validation_for(std::span<const GroupChange> changes) {
+    return encode_group_changes(changes, true);
 }
 
-std::string validation_for(QuotaChange change) {
-    change.validate_only = true;
-    return kafka::encode_alter_client_quotas(change);
+std::string validation_for(std::span<const QuotaChange> changes) {
+    return kafka::encode_alter_client_quotas(changes, true);
 }
 
 }  // namespace ballast::guard

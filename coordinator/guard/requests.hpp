@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "common/base/collect.hpp"
 #include "common/kafka/scram_users.hpp"
 #include "coordinator/guard/guard.hpp"
 
@@ -25,9 +26,11 @@ struct AclRequests {
 };
 
 // `timeout` is how long the broker may take.
-std::string request_for(const Approved<TopicCreation>& change, std::chrono::milliseconds timeout);
+std::string request_for(std::span<const Approved<TopicCreation>> changes,
+                        std::chrono::milliseconds timeout);
 std::string request_for(const Approved<TopicDeletion>& change, std::chrono::milliseconds timeout);
-TopicRequests request_for(const Approved<TopicChange>& change, std::chrono::milliseconds timeout);
+TopicRequests request_for(std::span<const Approved<TopicChange>> changes,
+                          std::chrono::milliseconds timeout);
 // One IncrementalAlterConfigs request for changes that add no partitions.
 std::string request_for(std::span<const Approved<TopicChange>> changes);
 // Each leader gets a request for its own `partitions`.
@@ -36,18 +39,29 @@ std::string request_for(const Approved<Truncation>& change,
                         std::chrono::milliseconds timeout);
 std::string request_for(const Approved<BrokerChange>& change);
 AclRequests request_for(const Approved<AclChange>& change);
-std::string request_for(const Approved<QuotaChange>& change);
+std::string request_for(std::span<const Approved<QuotaChange>> changes);
 // A removal with a password sets that password, which is its first step.
 std::string request_for(const Approved<UserChange>& change, kafka::ScramMechanism mechanism,
                         std::string_view password, std::string_view salt);
+// Errors: internal, unless each user has an approval that sets a password.
+Result<std::string> request_for(std::span<const Approved<UserChange>> changes,
+                                kafka::ScramMechanism mechanism,
+                                std::span<const kafka::ScramPassword> passwords);
 std::string request_for(const Approved<OffsetChange>& change);
-std::string request_for(const Approved<GroupChange>& change);
+std::string request_for(std::span<const Approved<GroupChange>> changes);
 std::string request_for(const Approved<GroupDeletion>& change);
 
-std::string validation_for(const TopicCreation& change, std::chrono::milliseconds timeout);
-TopicRequests validation_for(const TopicChange& change, std::chrono::milliseconds timeout);
+std::string validation_for(std::span<const TopicCreation> changes,
+                           std::chrono::milliseconds timeout);
+TopicRequests validation_for(std::span<const TopicChange> changes,
+                             std::chrono::milliseconds timeout);
 std::string validation_for(const BrokerChange& change);
-std::string validation_for(const GroupChange& change);
-std::string validation_for(QuotaChange change);
+std::string validation_for(std::span<const GroupChange> changes);
+std::string validation_for(std::span<const QuotaChange> changes);
+
+template <class Change>
+std::vector<Change> changes_in(std::span<const Approved<Change>> approvals) {
+    return to_vector(approvals, [](const auto& approval) { return *approval; });
+}
 
 }  // namespace ballast::guard

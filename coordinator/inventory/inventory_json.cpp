@@ -206,6 +206,10 @@ Json::Value to_json_value(const Inventory& inventory) {
 
 Result<Inventory> parse_inventory(std::string_view text) {
     TRY(const auto root, parse_json(text, {.bytes = kMost}));
+    return inventory_from_json(root);
+}
+
+Result<Inventory> inventory_from_json(const Json::Value& root) {
     const JsonView view(root);
     TRY_VOID(view.only({"topics", "brokers", "quotas", "acls", "logins", "groups"}));
     // Asked as lists of objects, so that what is none is refused with its place.

@@ -25,6 +25,7 @@ constexpr std::array<QuotaType, 3> kQuotaTypes{
 Json::Value to_json_value(const Inventory& inventory);
 // Errors: invalid, with the place in the text.
 Result<Inventory> parse_inventory(std::string_view text);
+Result<Inventory> inventory_from_json(const Json::Value& root);
 
 // It is empty unless an ACL of this export has a null host.
 std::string null_host_warning(const Json::Value& inventory);

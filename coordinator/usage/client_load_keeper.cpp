@@ -132,7 +132,8 @@ class ClientLoadKeeper {
     net::awaitable<Result<void>> change(guard::QuotaChange quota) {
         CO_TRY(const auto approved, guard::approve(std::move(quota), {}));
         co_return co_await ask(BrokerChannel::Use::changes, kafka::ApiKey::alter_client_quotas,
-                               guard::request_for(approved), kafka::decode_alter_client_quotas);
+                               guard::request_for(std::span(&approved, 1)),
+                               kafka::decode_alter_client_quotas);
     }
 
     // A KRaft broker learns of a change a moment after the controller has accepted it.

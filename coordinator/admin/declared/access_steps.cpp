@@ -188,7 +188,7 @@ class AccessPlanner {
         if (found.differs_from_file && !found.stored_fingerprint.empty()) {
             add_replaced_password(record_, user.name, found.stored_fingerprint);
         }
-        step.validate = [&kafka = kafka_, user] { return kafka.validate(user); };
+
         guard::UserChange change{.user = user.name,
                                  .kind = found.exists && found.differs_from_file ? replace : issue,
                                  .revoked = revoked,
@@ -341,11 +341,7 @@ class AccessPlanner {
         record_.objects.quotas = std::move(plan.applied.quotas);
         for (const auto& quota : plan.quotas) {
             const auto lines = describe_import({.quotas = {quota}}, {});
-            steps_.add({.subject = lines.front(),
-                        .planned = lines,
-                        .done = lines,
-                        .validate = [&kafka = kafka_, quota] { return kafka.validate(quota); }},
-                       quota, {});
+            steps_.add({.subject = lines.front(), .planned = lines, .done = lines}, quota, {});
         }
         for (const auto& user : declared_.users) {
             if (acls.context.users && !user.is_deleted) {

@@ -54,10 +54,9 @@ class DeclarationPass {
         plan();
         TRY_VOID(save());
         deadline_ = clock_.steady() + kLongestPhase;
-        for (const auto& step : steps_.all()) {
-            if (const auto done = take(step); !done) {
-                report_.add_failure(step.subject, done.error());
-            }
+        const auto& changes = steps_.changes();
+        for (const auto batch : split_into_batches(changes)) {
+            take(batch, static_cast<std::size_t>(batch.data() - changes.data()));
         }
         if (postponed_ > 0) {
             report_.waiting.push_back(fmt::format("{} more changes {}", postponed_,
@@ -126,27 +125,60 @@ class DeclarationPass {
         return save();
     }
 
-    Result<void> take(const PlannedStep& step) {
-        if (!report_.is_outdated) {
-            if (!step.is_urgent && !has_time()) {
-                return {};
-            }
-            if (options_.is_preview || !step.spends.empty()) {
-                TRY_VOID(step.validate());
+    using StepNumbers = std::vector<std::size_t>;
+
+    std::vector<ApprovedChange> changes_of(const StepNumbers& numbers) const {
+        return to_vector(numbers, [&](std::size_t number) { return steps_.changes()[number]; });
+    }
+
+    void take(ChangeBatch batch, std::size_t first) {
+        const auto& steps = steps_.all();
+        StepNumbers due;
+        for (auto number = first; number < first + batch.size(); ++number) {
+            if (report_.is_outdated || steps[number].is_urgent || has_time()) {
+                due.push_back(number);
             }
         }
+        Outcomes outcomes(due.size());
+        // A batch gets an event before it is sent, and a refused change must not repeat that event.
+        const auto needs_check = [&](std::size_t number) {
+            return !report_.is_outdated &&
+                   (options_.is_preview || due.size() > 1 || !steps[number].spends.empty());
+        };
+        continue_batch(due, outcomes, needs_check, [&](const StepNumbers& left) {
+            return kafka_.validate_batch(changes_of(left));
+        });
         if (!only_looks()) {
-            for (const auto& mark : step.spends) {
+            continue_batch(due, outcomes, [&](const StepNumbers& left) { return send(left); });
+        }
+        for (std::size_t i = 0; i < due.size(); ++i) {
+            finish(steps[due[i]], outcomes[i]);
+        }
+    }
+
+    Outcomes send(const StepNumbers& numbers) {
+        bool spends = false;
+        for (const auto number : numbers) {
+            for (const auto& mark : steps_.all()[number].spends) {
                 record_.consents.erase(mark);
+                spends = true;
             }
-            TRY_VOID(step.spends.empty() ? Result<void>() : save());
-            TRY_VOID(step.send());
+        }
+        const auto saved = spends ? save() : Result<void>();
+        return saved ? kafka_.send_batch(changes_of(numbers)) : Outcomes(numbers.size(), saved);
+    }
+
+    void finish(const PlannedStep& step, const Result<void>& outcome) {
+        if (!outcome) {
+            report_.add_failure(step.subject, outcome.error());
+            return;
+        }
+        if (!only_looks()) {
             step.record();
         }
         std::ranges::copy(only_looks() ? step.planned : step.done,
                           std::back_inserter(report_.done));
         std::ranges::copy(step.effects, std::back_inserter(report_.effects));
-        return {};
     }
 
     void plan() {
@@ -160,6 +192,7 @@ class DeclarationPass {
             .is_new_file = is_new_file_,
             .is_about_to_deny = options_.is_about_to_deny,
             .failed_groups = plan_group_steps(steps_, declared, is_new_file_)};
+        kafka_.will_describe(to_vector(declared.topics, &DeclaredTopic::name));
         std::set<std::string> kept;
         for (const auto& topic : declared.topics) {
             if (const auto planned = plan_topic(topic); !planned) {
@@ -204,7 +237,7 @@ class DeclarationPass {
         TRY_VOID(new_topics_.add(topic.name));
         const auto creation = creation_of(topic);
         auto step = step_for("topic " + topic.name, "create", "created");
-        step.validate = [this, creation] { return kafka_.validate(creation); };
+
         step.record = [this, topic] {
             record_.objects.topics[topic.name] = {.partitions = std::max(1, topic.partitions),
                                                   .replicas = std::max(1, topic.replicas),
@@ -243,7 +276,7 @@ class DeclarationPass {
             step.record();
             return {};
         }
-        step.validate = [this, plan] { return kafka_.validate(plan.change); };
+
         for (const auto& effect : effects_of(plan.change)) {
             step.spends.insert(mark_name(topic_path(topic.name), effect.key, effect.to));
         }

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "common/base/bytes.hpp"
+#include "common/base/collect.hpp"
 #include "common/base/marked_text.hpp"
 #include "common/base/text.hpp"
 #include "common/base/utf8.hpp"
@@ -88,7 +89,7 @@ Result<void> remove_declared_user(const AdminCluster& cluster, const document::D
             TRY_VOID(steps.revoke());
             TRY_VOID(steps.remove_rights());
         } else {
-            ClusterIssuer issuer(cluster, change);
+            ClusterIssuer issuer(cluster, {change});
             TRY_VOID(
                 UserAccounts(users_folder(cluster.folder), {}, issuer).remove(change->user, steps));
         }
@@ -106,6 +107,65 @@ bool may_have_revoked_password(const ClusterFolder& folder, const std::string& u
                                const UserState& found) {
     return found.needs_password && !found.is_in_kafka && read_revocations(folder).contains(user) &&
            !read_file(users_folder(folder) / user / kUserPendingPassword);
+}
+
+bool is_removal(const DeclaredUserChange& one) {
+    return one.change->kind == guard::UserChange::Kind::remove;
+}
+
+bool gets_credentials(const DeclaredUserChange& one) {
+    return !is_removal(one) && one.user.authentication != document::kExternalUser;
+}
+
+Result<void> look_up_passwords(ClusterIssuer& issuer,
+                               const std::vector<DeclaredUserChange>& users) {
+    std::vector<std::string> names;
+    for (const auto& one : users) {
+        if (one.found.needs_password || one.found.differs_from_file) {
+            names.push_back(one.user.name);
+        }
+    }
+    return issuer.look_up(names);
+}
+
+Result<Issuance> plan_issuance(const AdminCluster& cluster, const document::Document& document,
+                               ClusterIssuer& issuer, const DeclaredUserChange& one) {
+    const auto& [change, user, found] = one;
+    auto required = required_credentials(document, user.authentication);
+    required.certificate = found.needs_certificate;
+    if (!found.needs_password && !found.differs_from_file) {
+        required.mechanisms.clear();
+    }
+    TRY(auto given, read_given_password(user));
+    if (given.empty() && may_have_revoked_password(cluster.folder, user.name, found)) {
+        given = random_hex(kGeneratedPasswordBytes);
+    }
+    if (found.needs_certificate) {
+        TRY_VOID(remember_replaced_certificate(users_folder(cluster.folder) / user.name,
+                                               SystemClock().wall()));
+    }
+    return UserAccounts(users_folder(cluster.folder), std::move(required), issuer)
+        .plan_completion(user.name, std::move(given));
+}
+
+Outcomes issue_declared_users(const AdminCluster& cluster, const document::Document& document,
+                              const std::vector<DeclaredUserChange>& users) {
+    const auto lock = lock_state(cluster.folder);
+    ClusterIssuer issuer(cluster, to_vector(users, &DeclaredUserChange::change));
+    if (const auto ready = lock ? look_up_passwords(issuer, users) : std::unexpected(lock.error());
+        !ready) {
+        return Outcomes(users.size(), ready);
+    }
+    std::vector<Issuance> planned;
+    auto outcomes = to_vector(users, [&](const DeclaredUserChange& one) -> Result<void> {
+        TRY(auto issuance, plan_issuance(cluster, document, issuer, one));
+        planned.push_back(std::move(issuance));
+        return {};
+    });
+    continue_batch(users, outcomes, [&](const auto&) {
+        return UserAccounts(users_folder(cluster.folder), {}, issuer).issue_all(std::move(planned));
+    });
+    return outcomes;
 }
 
 }  // namespace
@@ -160,42 +220,34 @@ Result<UserState> read_declared_user(const AdminCluster& cluster,
     return found;
 }
 
-Result<void> validate_declared_user(const AdminCluster& cluster, const document::Document& document,
-                                    const document::DeclaredUser& user) {
-    ClusterIssuer issuer(cluster);
-    TRY_VOID(UserAccounts(users_folder(cluster.folder),
-                          required_credentials(document, user.authentication), issuer)
-                 .check_completion(user.name, !user.password_file.empty()));
-    return {};
+Outcomes validate_declared_users(const AdminCluster& cluster, const document::Document& document,
+                                 const std::vector<DeclaredUserChange>& users) {
+    Outcomes outcomes(users.size());
+    continue_batch(users, outcomes, gets_credentials, [&](const auto& some) {
+        ClusterIssuer issuer(cluster);
+        const auto found = look_up_passwords(issuer, some);
+        return to_vector(some, [&](const DeclaredUserChange& one) -> Result<void> {
+            TRY_VOID(found);
+            TRY_VOID(UserAccounts(users_folder(cluster.folder),
+                                  required_credentials(document, one.user.authentication), issuer)
+                         .check_completion(one.user.name, !one.user.password_file.empty()));
+            return {};
+        });
+    });
+    return outcomes;
 }
 
-Result<void> change_declared_user(const AdminCluster& cluster, const document::Document& document,
-                                  const guard::Approved<guard::UserChange>& change,
-                                  const document::DeclaredUser& user, const UserState& found) {
-    const bool is_external = user.authentication == document::kExternalUser;
-    if (change->kind == guard::UserChange::Kind::remove) {
-        return remove_declared_user(cluster, document, change, is_external);
-    }
-    if (is_external) {
-        return {};
-    }
-    auto required = required_credentials(document, user.authentication);
-    required.certificate = found.needs_certificate;
-    if (!found.needs_password && !found.differs_from_file) {
-        required.mechanisms.clear();
-    }
-    TRY(const auto lock, lock_state(cluster.folder));
-    ClusterIssuer issuer(cluster, change);
-    UserAccounts accounts(users_folder(cluster.folder), std::move(required), issuer);
-    TRY(auto given, read_given_password(user));
-    if (given.empty() && may_have_revoked_password(cluster.folder, user.name, found)) {
-        given = random_hex(kGeneratedPasswordBytes);
-    }
-    if (found.needs_certificate) {
-        TRY_VOID(remember_replaced_certificate(users_folder(cluster.folder) / user.name,
-                                               SystemClock().wall()));
-    }
-    return accounts.complete(user.name, given);
+Outcomes change_declared_users(const AdminCluster& cluster, const document::Document& document,
+                               const std::vector<DeclaredUserChange>& users) {
+    auto outcomes = to_vector(users, [&](const DeclaredUserChange& one) {
+        return is_removal(one)
+                   ? remove_declared_user(cluster, document, one.change,
+                                          one.user.authentication == document::kExternalUser)
+                   : Result<void>();
+    });
+    continue_batch(users, outcomes, gets_credentials,
+                   [&](const auto& some) { return issue_declared_users(cluster, document, some); });
+    return outcomes;
 }
 
 std::vector<std::string> replaced_fingerprints(const ClusterFolder& folder,

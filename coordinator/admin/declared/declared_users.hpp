@@ -11,11 +11,10 @@ Result<UserState> read_declared_user(const AdminCluster& cluster,
                                      const document::Document& document,
                                      const document::DeclaredUser& user,
                                      const std::set<std::string>& logins);
-Result<void> validate_declared_user(const AdminCluster& cluster, const document::Document& document,
-                                    const document::DeclaredUser& user);
-Result<void> change_declared_user(const AdminCluster& cluster, const document::Document& document,
-                                  const guard::Approved<guard::UserChange>& change,
-                                  const document::DeclaredUser& user, const UserState& found);
+Outcomes validate_declared_users(const AdminCluster& cluster, const document::Document& document,
+                                 const std::vector<DeclaredUserChange>& users);
+Outcomes change_declared_users(const AdminCluster& cluster, const document::Document& document,
+                               const std::vector<DeclaredUserChange>& users);
 
 // The fingerprints of the passwords that a password file could bring back after a rotation or
 // a deletion.

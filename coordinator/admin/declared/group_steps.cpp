@@ -33,10 +33,12 @@ struct ValidSettings {
 // Kafka rejects a request as a whole, so one wrong key would otherwise take the others with it.
 Result<ValidSettings> valid_settings(PassSteps& steps, const std::string& group,
                                      const coordinator::GroupSettings& present,
-                                     const TopicAlterOptions& options) {
+                                     const TopicAlterOptions& options, bool is_valid) {
     const auto check = [&](const TopicAlterOptions& some) -> Result<guard::GroupChange> {
         TRY(auto change, plan_group_change(group, present, some));
-        TRY_VOID(change.settings.empty() ? Result<void>() : steps.kafka().validate(change));
+        TRY_VOID(change.settings.empty() || is_valid
+                     ? Result<void>()
+                     : steps.kafka().validate_groups({&change, 1}).front());
         return change;
     };
     auto whole = check(options);
@@ -60,17 +62,55 @@ Result<ValidSettings> valid_settings(PassSteps& steps, const std::string& group,
     return valid;
 }
 
+document::TextMap applied_settings(const AppliedRecord& record, const std::string& group) {
+    const auto known = record.objects.groups.find(group);
+    return known == record.objects.groups.end() ? document::TextMap() : known->second;
+}
+
+TopicAlterOptions wanted_settings(const AppliedRecord& record, const document::DeclaredGroup& group,
+                                  const coordinator::GroupSettings& present) {
+    return declared_settings(group_path(group.name), group.config,
+                             applied_settings(record, group.name),
+                             coordinator::own_settings(present), record);
+}
+
+// The groups whose changes Kafka accepts as a whole. Only the others need requests of their own.
+std::set<std::string> valid_groups(PassSteps& steps, const document::Declarations& declared,
+                                   std::map<std::string, coordinator::GroupSettings>& present) {
+    constexpr std::size_t kGroupsAtOnce = 200;
+    std::vector<guard::GroupChange> changes;
+    for (const auto& group : declared.groups) {
+        const auto& settings = present[group.name];
+        auto change = plan_group_change(group.name, settings,
+                                        wanted_settings(steps.record(), group, settings));
+        if (change && !change->settings.empty()) {
+            changes.push_back(*std::move(change));
+        }
+    }
+    std::set<std::string> valid;
+    for (std::size_t first = 0; first < changes.size(); first += kGroupsAtOnce) {
+        const auto some =
+            std::span(changes).subspan(first, std::min(kGroupsAtOnce, changes.size() - first));
+        const auto outcomes = steps.kafka().validate_groups(some);
+        for (std::size_t i = 0; i < some.size(); ++i) {
+            if (outcomes[i]) {
+                valid.insert(some[i].group);
+            }
+        }
+    }
+    return valid;
+}
+
 // Returns false if some settings were rejected.
 Result<bool> plan_group(PassSteps& steps, const document::DeclaredGroup& group,
-                        const coordinator::GroupSettings& present, bool is_new_file) {
+                        const coordinator::GroupSettings& present, bool is_new_file,
+                        bool is_valid) {
     auto& record = steps.record();
     const auto path = group_path(group.name);
-    const auto known = record.objects.groups.find(group.name);
-    const auto before = known == record.objects.groups.end() ? document::TextMap() : known->second;
+    const auto before = applied_settings(record, group.name);
     const auto own = coordinator::own_settings(present);
-    TRY(const auto valid,
-        valid_settings(steps, group.name, present,
-                       declared_settings(path, group.config, before, own, record)));
+    TRY(const auto valid, valid_settings(steps, group.name, present,
+                                         wanted_settings(record, group, present), is_valid));
     EntryMarks marks(record, is_new_file, path, marks_of(group), group.confirm);
     guard::GroupChange change{.group = group.name};
     auto applied = group.config;
@@ -104,7 +144,7 @@ Result<bool> plan_group(PassSteps& steps, const document::DeclaredGroup& group,
         step.record();
         return valid.rejected.empty();
     }
-    step.validate = [&steps, change] { return steps.kafka().validate(change); };
+
     for (const auto& effect : effects_of(change)) {
         step.spends.insert(mark_name(path, effect.key, effect.to));
     }
@@ -127,8 +167,10 @@ std::set<std::string> plan_group_steps(PassSteps& steps, const document::Declara
         steps.report().add_failure("the groups", present.error());
         return names;
     }
+    const auto valid = valid_groups(steps, declared, *present);
     for (const auto& group : declared.groups) {
-        const auto planned = plan_group(steps, group, (*present)[group.name], is_new_file);
+        const auto planned = plan_group(steps, group, (*present)[group.name], is_new_file,
+                                        valid.contains(group.name));
         if (!planned) {
             steps.report().add_failure("group " + group.name, planned.error());
         } else if (*planned) {

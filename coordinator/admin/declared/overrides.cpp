@@ -208,6 +208,14 @@ guard::Effects Overrides::ended_by(const std::function<void()>& note) {
 }
 
 Result<void> Overrides::commit(const std::function<Result<void>()>& send) {
+    return commit_each(1, [](std::size_t) {}, [&] { return Outcomes{send()}; }).front();
+}
+
+Outcomes Overrides::commit_each(std::size_t count, const std::function<void(std::size_t)>& note,
+                                const std::function<Outcomes()>& send) {
+    for (std::size_t i = 0; i < count; ++i) {
+        note(i);
+    }
     if (!state_ || state_->record == committed_) {
         return send();
     }
@@ -219,9 +227,18 @@ Result<void> Overrides::commit(const std::function<Result<void>()>& send) {
         warnings_.push_back(dropped_revocations());
     }
     auto sent = send();
-    const auto kind = sent ? ErrorKind::internal : sent.error().kind;
-    if (kind == ErrorKind::refused || kind == ErrorKind::invalid || kind == ErrorKind::not_found) {
+    const auto is_refused = [](const Result<void>& one) {
+        const auto kind = one ? ErrorKind::internal : one.error().kind;
+        return kind == ErrorKind::refused || kind == ErrorKind::invalid ||
+               kind == ErrorKind::not_found;
+    };
+    if (std::ranges::any_of(sent, is_refused)) {
         state_->record = committed_;
+        for (std::size_t i = 0; i < count; ++i) {
+            if (!is_refused(sent[i])) {
+                note(i);
+            }
+        }
         (void)state_->save_record();  // If the override stays, `health` reports it.
     }
     committed_ = state_->record;

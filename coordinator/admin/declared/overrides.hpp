@@ -5,6 +5,7 @@
 #include <functional>
 #include <memory>
 
+#include "common/base/outcomes.hpp"
 #include "coordinator/admin/declared/declared_state.hpp"
 #include "coordinator/guard/guard.hpp"
 
@@ -32,6 +33,10 @@ class Overrides {
 
     // Stores what was noted, and then calls `send`. If that is refused, the notes are taken back.
     Result<void> commit(const std::function<Result<void>()>& send);
+    // The same for a batch, whose changes it first notes with `note`. It takes back only the notes
+    // of those that are refused.
+    Outcomes commit_each(std::size_t count, const std::function<void(std::size_t)>& note,
+                         const std::function<Outcomes()>& send);
 
     // Says what becomes an override.
     guard::Effects warnings() const;

@@ -15,13 +15,12 @@ struct PlannedStep {
     std::string subject;
     std::vector<std::string> planned = {};
     std::vector<std::string> done = {};
-    std::function<Result<void>()> validate = [] { return Result<void>(); };
+
     std::function<void()> record = [] {};  // after the change
     // The marks whose consents end before the change is sent, so that a crash cannot repeat it.
     std::set<std::string> spends = {};
     bool is_urgent = false;
     guard::Effects effects = {};
-    std::function<Result<void>()> send = {};
 };
 
 inline PlannedStep step_for(const std::string& subject, std::string_view verb,
@@ -41,6 +40,7 @@ class PassSteps {
     KafkaAdmin& kafka() const { return kafka_; }
     DeclarationReport& report() const { return report_; }
     const std::vector<PlannedStep>& all() const { return steps_; }
+    const std::vector<ApprovedChange>& changes() const { return changes_; }  // one for each step
 
     template <class Change, class... Details>
     void add(PlannedStep step, Change change, const guard::Consent& consent,
@@ -51,9 +51,11 @@ class PassSteps {
             report_.add_failure(step.subject, approved.error());
             return;
         }
-        step.send = [this, approval = *std::move(approved), details...] {
-            return kafka_.send(approval, details...);
-        };
+        if constexpr (sizeof...(details) > 0) {
+            changes_.emplace_back(DeclaredUserChange{*std::move(approved), details...});
+        } else {
+            changes_.emplace_back(*std::move(approved));
+        }
         steps_.push_back(std::move(step));
     }
 
@@ -82,6 +84,7 @@ class PassSteps {
     KafkaAdmin& kafka_;
     DeclarationReport& report_;
     std::vector<PlannedStep> steps_;
+    std::vector<ApprovedChange> changes_;
 };
 
 }  // namespace ballast

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "common/base/collect.hpp"
+#include "common/base/display_width.hpp"
 #include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "common/kafka/delete_groups.hpp"
@@ -222,7 +223,7 @@ Result<void> check_without_members(const Group& group, std::string_view deed) {
     }
     std::vector<std::string> hosts;
     for (const auto& member : group.members) {
-        hosts.push_back(member.client_id + " on " + member.host);
+        hosts.push_back(printable(member.client_id) + " on " + member.host);
     }
     std::ranges::sort(hosts);
     hosts.erase(std::ranges::unique(hosts).begin(), hosts.end());

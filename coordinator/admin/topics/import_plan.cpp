@@ -45,6 +45,7 @@ Result<ChangeSet> import_change_set(KafkaAdmin& kafka, const coordinator::Invent
                                   .replication_factor = static_cast<std::int16_t>(topic.replicas),
                                   .configs = topic.config});
     }
+    kafka.will_describe(to_vector(std::views::keys(changes.topics)));
     for (const auto& [name, wanted] : changes.topics) {
         TRY(const auto topic, kafka.describe(name));
         TRY(set.topics.emplace_back(),

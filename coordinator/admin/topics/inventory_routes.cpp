@@ -21,7 +21,7 @@ namespace {
 using coordinator::Inventory;
 
 constexpr std::chrono::seconds kEachAnswer{15};  // request: a large cluster's topics take seconds
-constexpr std::size_t kImportedTopicsPerRequest = 500;
+constexpr std::size_t kImportedTopicsPerRequest = 5000;
 
 Result<Inventory> read_cluster_inventory(const AdminCluster& cluster) {
     TRY(auto inventory, ask_any_broker<Inventory>(broker_agents(cluster),
@@ -81,13 +81,13 @@ Result<AdminAnswer> import_or_plan(const AdminCluster& cluster, const AdminReque
     const JsonView body(request.body);
     TRY_VOID(body.only({"inventory", "prune", "accept_loss", "accept_effects"}));
     TRY_VOID(body.object("inventory"));
-    TRY(auto wanted, coordinator::parse_inventory(to_json(request.body["inventory"])));
+    TRY(auto wanted, coordinator::inventory_from_json(request.body["inventory"]));
     TRY(const bool prune, body.boolean_or("prune", false));
     TRY(auto present, read_cluster_inventory(cluster));
     TRY(const auto elr, ask_any_broker<coordinator::ElrState>(
                             broker_agents(cluster), coordinator::read_elr_state, kEachAnswer));
     auto skipped = drop_internal_topics(wanted, present);
-    ClusterKafka kafka(cluster);
+    ClusterKafka kafka(cluster, ClusterKafka::Announces::all);
     std::vector<std::string> failed;
     TRY_VOID(match_groups(kafka, wanted, present, failed));
     auto changes = coordinator::compare(present, wanted, prune, elr);

@@ -13,10 +13,9 @@ constexpr std::string_view kMessageLimitKey = "max.message.bytes";
 
 }  // namespace
 
-Result<void> TopicClient::check_message_limit(const std::string& topic, std::string_view value) {
-    const auto bytes = parse_integer(trim(value));
-    if (!bytes || !reach()) {
-        return {};
+std::optional<std::int64_t> TopicClient::request_limit() {
+    if (request_limit_ || !reach()) {
+        return request_limit_;
     }
     const auto answers = brokers_.ask_each<std::vector<kafka::ResourceConfig>>(
         {reached_.front()}, [](AskedBroker& broker, kafka::CallLimit limit) {
@@ -32,18 +31,25 @@ Result<void> TopicClient::check_message_limit(const std::string& topic, std::str
         return {};
     }
     for (const auto& entry : answer->front().entries) {
-        const auto limit = parse_integer(entry.value.value_or(""));
-        if (entry.name == document::kRequestLimitKey && limit &&
-            document::exceeds_request_limit(*bytes, *limit)) {
-            return fail(ErrorKind::refused,
-                        fmt::format("{0} {1} of topic {2} is above the brokers' {3} of {4}, so "
-                                    "producers of large batches would be disconnected without an "
-                                    "error; use at most {4}, or first raise kafka.config.{3}",
-                                    kMessageLimitKey, *bytes, topic, entry.name, *limit),
-                        "SETTING_REFUSED");
+        if (entry.name == document::kRequestLimitKey) {
+            request_limit_ = parse_integer(entry.value.value_or(""));
         }
     }
-    return {};
+    return request_limit_;
+}
+
+Result<void> TopicClient::check_message_limit(const std::string& topic, std::string_view value) {
+    const auto bytes = parse_integer(trim(value));
+    const auto limit = bytes ? request_limit() : std::nullopt;
+    if (!bytes || !limit || !document::exceeds_request_limit(*bytes, *limit)) {
+        return {};
+    }
+    return fail(ErrorKind::refused,
+                fmt::format("{0} {1} of topic {2} is above the brokers' {3} of {4}, so "
+                            "producers of large batches would be disconnected without an "
+                            "error; use at most {4}, or first raise kafka.config.{3}",
+                            kMessageLimitKey, *bytes, topic, document::kRequestLimitKey, *limit),
+                "SETTING_REFUSED");
 }
 
 Result<void> TopicClient::check_message_limit(const guard::TopicCreation& topic) {

@@ -10,6 +10,8 @@ namespace ballast {
 
 enum class Deed : std::uint8_t { read, create, remove, alter };
 
+inline constexpr std::int16_t kNotControllerError = 41;
+
 // What a broker answers to a request.
 struct KafkaVerdict {
     std::int16_t error = 0;  // 0: done

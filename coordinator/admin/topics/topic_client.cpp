@@ -9,11 +9,7 @@
 #include "common/base/clock.hpp"
 #include "common/base/collect.hpp"
 #include "common/kafka/broker_questions.hpp"
-#include "common/kafka/canary_topic_name.hpp"
-#include "common/kafka/create_partitions.hpp"
-#include "common/kafka/delete_topics.hpp"
 #include "common/kafka/describe_configs.hpp"
-#include "common/kafka/own_changes.hpp"
 #include "coordinator/agents/broker_min_isr.hpp"
 #include "coordinator/agents/min_isr_cache.hpp"
 
@@ -25,35 +21,25 @@ using std::chrono::milliseconds;
 
 namespace {
 
-constexpr std::int16_t kNotController = 41;
-
 using Configs = std::vector<kafka::ResourceConfig>;
-
-// What a request about one thing came to.
-template <class T>
-Result<KafkaVerdict> only_one(const Result<std::vector<T>>& results) {
-    if (!results) {
-        return std::unexpected(results.error());
-    }
-    if (results->size() != 1) {
-        return fail(ErrorKind::invalid, "the broker's response does not match the request",
-                    "BAD_FRAME");
-    }
-    return KafkaVerdict{results->front().error, results->front().message};
-}
-
-// A request about one thing.
-template <class Decode>
-auto request(ApiKey key, std::string body, Decode decode) {
-    return [key, body = std::move(body), decode](
-               kafka::Exchange& exchange,
-               kafka::CallLimit limit) -> net::awaitable<Result<KafkaVerdict>> {
-        co_return only_one(co_await exchange.ask(key, body, decode, limit));
-    };
-}
 
 std::string about(std::string_view doing, const std::string& topic) {
     return fmt::format("{} topic '{}'", doing, topic);
+}
+
+void add_settings(TopicDescription& description, std::vector<kafka::ConfigEntry> entries) {
+    description.settings = std::move(entries);
+    std::ranges::sort(description.settings, {}, &kafka::ConfigEntry::name);
+    for (const auto& entry : description.settings) {
+        description.in_force[entry.name] = entry.value.value_or("");
+        if (entry.source == kafka::ConfigSource::topic) {
+            description.config[entry.name] = entry.value.value_or("");
+        }
+    }
+}
+
+bool has_eligible_leaders(const AskedBroker& broker) {
+    return kafka::level_of(broker.exchange.api_versions().features, kafka::kEligibleLeaders) > 0;
 }
 
 bool has_leaders(const kafka::Topic& topic) {
@@ -158,11 +144,37 @@ Result<kafka::Topic> TopicClient::read(const std::string& name) {
 Result<TopicDescription> TopicClient::describe(const std::string& name) {
     TRY(auto topic, read(name));
     TopicDescription description{.topic = std::move(topic)};
-    description.has_eligible_leaders =
-        kafka::level_of(reached_.front()->exchange.api_versions().features,
-                        kafka::kEligibleLeaders) > 0;
+    description.has_eligible_leaders = has_eligible_leaders(*reached_.front());
     TRY_VOID(add_config(description));
     return description;
+}
+
+Result<std::map<std::string, TopicDescription>> TopicClient::describe_all(
+    const std::vector<std::string>& names) {
+    TRY(auto found, metadata({.all = false, .names = names}));
+    kafka::DescribeConfigs request;
+    for (const auto& name : names) {
+        request.resources.push_back(
+            {.resource = {kafka::ResourceType::topic, name}, .keys = std::nullopt});
+    }
+    auto answers = brokers_.ask_each<Configs>(
+        {reached_.front()}, [&](AskedBroker& broker, kafka::CallLimit limit) {
+            return ask_configs(broker.exchange, request, limit);
+        });
+    TRY(auto configs, std::move(answers.front()));
+    std::map<std::string, TopicDescription> described;
+    for (auto& one : configs) {
+        const auto topic = std::ranges::find(found.topics, one.resource.name, &kafka::Topic::name);
+        if (one.error != 0 || topic == found.topics.end() || topic->partitions.empty()) {
+            continue;
+        }
+        auto& description = described[topic->name];
+        description.topic = *topic;
+        std::ranges::sort(description.topic.partitions, {}, &kafka::Partition::index);
+        description.has_eligible_leaders = has_eligible_leaders(*reached_.front());
+        add_settings(description, std::move(one.entries));
+    }
+    return described;
 }
 
 Result<kafka::ReplicationFactors> TopicClient::target_factors(
@@ -206,14 +218,7 @@ Result<void> TopicClient::add_config(TopicDescription& description) {
         description.config_failure = error.message;
         return {};
     }
-    description.settings = answer->front().entries;
-    std::ranges::sort(description.settings, {}, &kafka::ConfigEntry::name);
-    for (const auto& entry : description.settings) {
-        description.in_force[entry.name] = entry.value.value_or("");
-        if (entry.source == kafka::ConfigSource::topic) {
-            description.config[entry.name] = entry.value.value_or("");
-        }
-    }
+    add_settings(description, answer->front().entries);
     auto leaders = to_set(description.topic.partitions, &kafka::Partition::leader);
     leaders.erase(-1);
     if (description.config.contains(coordinator::kMinIsrKey)) {
@@ -265,7 +270,7 @@ Result<AskedBroker*> TopicClient::controller() {
     }
     if (broker == nullptr) {
         return std::unexpected(
-            to_error({kNotController, ""}, Deed::read, "cannot find the controller"));
+            to_error({kNotControllerError, ""}, Deed::read, "cannot find the controller"));
     }
     if (std::ranges::find(reached_, broker) == reached_.end()) {
         const auto why = broker->silence ? broker->silence->message : "it did not respond";
@@ -280,101 +285,8 @@ Result<AskedBroker*> TopicClient::controller() {
     return broker;
 }
 
-Result<void> TopicClient::change(Deed deed, const std::string& what, const Request& request) {
-    constexpr milliseconds kPause{100};
-    const SystemClock clock;
-    const auto until = clock.steady() + limits_.each;
-    while (true) {
-        TRY(auto* const broker, controller());
-        broker->channel.set_changes(true);
-        const auto verdict =
-            brokers_
-                .ask_each<KafkaVerdict>({broker},
-                                        [&](AskedBroker& one, kafka::CallLimit limit) {
-                                            return request(one.exchange, limit);
-                                        })
-                .front();
-        broker->channel.set_changes(false);
-        if (!verdict) {
-            auto error = in_context(verdict.error(), what);
-            if (error.kind != ErrorKind::refused) {
-                error.message +=
-                    " (the change may still complete; check the topic before you retry)";
-            }
-            return std::unexpected(std::move(error));
-        }
-        if (verdict->error == 0) {
-            return {};
-        }
-        if (verdict->error != kNotController || clock.steady() > until) {
-            return std::unexpected(to_error(*verdict, deed, what));
-        }
-        brokers_.pause(kPause);  // the brokers learn of the next one by themselves
-    }
-}
-
-Result<void> TopicClient::ask_to_create(const guard::TopicCreation& topic, std::string body) {
-    TRY_VOID(check_partition_count(topic.name, topic.partitions));
-    return change(Deed::create, about("cannot create", topic.name),
-                  request(ApiKey::create_topics, std::move(body), kafka::decode_create_topics));
-}
-
-Result<void> TopicClient::ask_to_alter(const guard::TopicChange& wanted,
-                                       guard::TopicRequests requests, bool applies) {
-    TRY_VOID(
-        check_partition_count(wanted.topic, wanted.adds_partitions() ? wanted.partitions_to : 0));
-    const auto what = about("cannot alter", wanted.topic);
-    if (!wanted.settings.empty()) {
-        TRY_VOID(
-            change(Deed::alter, what,
-                   request(ApiKey::incremental_alter_configs, std::move(requests.alter_configs),
-                           kafka::decode_incremental_alter_configs)));
-    }
-    if (!wanted.adds_partitions()) {
-        return {};
-    }
-    auto added = change(Deed::alter, what,
-                        request(ApiKey::create_partitions, std::move(requests.create_partitions),
-                                kafka::decode_create_partitions));
-    if (!added && applies && !wanted.settings.empty()) {
-        added.error().message += "; the new settings were already applied";
-        added.error().is_partial = true;
-    }
-    return added;
-}
-
-Result<void> TopicClient::validate(const guard::TopicCreation& topic) {
-    return ask_to_create(topic, guard::validation_for(topic, for_broker()));
-}
-
-Result<void> TopicClient::validate(const guard::TopicChange& wanted) {
-    return ask_to_alter(wanted, validation_for(wanted, for_broker()), false);
-}
-
-Result<void> TopicClient::create(const guard::Approved<guard::TopicCreation>& topic) {
-    return ask_to_create(*topic, request_for(topic, for_broker()));
-}
-
-Result<void> TopicClient::alter(const guard::Approved<guard::TopicChange>& wanted) {
-    return ask_to_alter(*wanted, request_for(wanted, for_broker()), true);
-}
-
-Result<void> TopicClient::remove(const guard::Approved<guard::TopicDeletion>& deletion) {
-    return change(Deed::remove, about("cannot delete", deletion->topic),
-                  request(ApiKey::delete_topics, request_for(deletion, for_broker()),
-                          kafka::decode_delete_topics));
-}
-
-Result<void> TopicClient::remove_canary() {
-    TRY(auto body,
-        approve_own(kafka::OwnPurpose::canary,
-                    kafka::DeleteTopics{.names = {kafka::kCanaryTopic}, .timeout = for_broker()}));
-    return change(Deed::remove, about("cannot delete", kafka::kCanaryTopic),
-                  request(ApiKey::delete_topics, std::move(body), kafka::decode_delete_topics));
-}
-
 bool TopicClient::wait_until_known(const std::string& name, bool wanted, milliseconds patience) {
-    constexpr milliseconds kPause{50};
+    constexpr milliseconds kPause{10};
     const SystemClock clock;
     const auto until = clock.steady() + patience;
     brokers_.set_limit(limits_.first);

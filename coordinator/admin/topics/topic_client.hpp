@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include "common/base/outcomes.hpp"
 #include "common/base/result.hpp"
 #include "common/kafka/create_topics.hpp"
 #include "common/kafka/describe_configs.hpp"
@@ -53,6 +54,9 @@ class TopicClient {
     Result<std::vector<kafka::Topic>> list();
     Result<kafka::Topic> read(const std::string& name);
     Result<TopicDescription> describe(const std::string& name);
+    // Leaves out min_isr, and the topics that cannot be read.
+    Result<std::map<std::string, TopicDescription>> describe_all(
+        const std::vector<std::string>& names);
     // As kafka::ask_target_factors(), from the controller.
     Result<kafka::ReplicationFactors> target_factors(std::span<const kafka::Topic> topics);
 
@@ -63,12 +67,21 @@ class TopicClient {
     // A limit may always be lowered.
     Result<void> check_message_limit(const guard::TopicChange& wanted);
 
-    // These return the refusal that the change would get.
-    Result<void> validate(const guard::TopicCreation& topic);
-    Result<void> validate(const guard::TopicChange& wanted);
+    // These return the refusal that each change would get. A batch has a topic only once.
+    Outcomes validate(std::span<const guard::TopicCreation> topics);
+    Outcomes validate(std::span<const guard::TopicChange> wanted);
+    Result<void> validate(const guard::TopicCreation& topic) {
+        return validate(std::span(&topic, 1)).front();
+    }
 
-    Result<void> create(const guard::Approved<guard::TopicCreation>& topic);
-    Result<void> alter(const guard::Approved<guard::TopicChange>& wanted);
+    Outcomes create(std::span<const guard::Approved<guard::TopicCreation>> topics);
+    Outcomes alter(std::span<const guard::Approved<guard::TopicChange>> wanted);
+    Result<void> create(const guard::Approved<guard::TopicCreation>& topic) {
+        return create(std::span(&topic, 1)).front();
+    }
+    Result<void> alter(const guard::Approved<guard::TopicChange>& wanted) {
+        return alter(std::span(&wanted, 1)).front();
+    }
     Result<void> remove(const guard::Approved<guard::TopicDeletion>& deletion);
     Result<void> remove_canary();
 
@@ -80,12 +93,14 @@ class TopicClient {
     AskedBrokers& brokers() { return brokers_; }
 
   private:
-    using Request = std::function<boost::asio::awaitable<Result<KafkaVerdict>>(kafka::Exchange&,
-                                                                               kafka::CallLimit)>;
+    using Verdicts = std::map<std::string, KafkaVerdict>;  // by topic
+    using Request =
+        std::function<boost::asio::awaitable<Result<Verdicts>>(kafka::Exchange&, kafka::CallLimit)>;
 
     AskedBrokers brokers_;
     Limits limits_;
     AskedBrokers::List reached_;
+    std::optional<std::int64_t> request_limit_;
 
     // It answers before we give up, and says what it has not done yet.
     std::chrono::milliseconds for_broker() const { return limits_.each * 2 / 3; }
@@ -94,10 +109,14 @@ class TopicClient {
     Result<kafka::Metadata> metadata(const kafka::TopicSelection& topics);
     Result<AskedBroker*> controller();
     // Asks the controller, and the next one where it moves.
-    Result<void> change(Deed deed, const std::string& what, const Request& request);
-    Result<void> ask_to_create(const guard::TopicCreation& topic, std::string body);
-    Result<void> ask_to_alter(const guard::TopicChange& wanted, guard::TopicRequests requests,
-                              bool applies);
+    Result<Verdicts> ask_controller(const Request& request);
+    Outcomes change(Deed deed, const std::vector<std::string>& topics, const Request& request);
+    // An element is a change, or its approval.
+    template <class Element, class Encode>
+    Outcomes ask_to_create(std::span<const Element> topics, Encode encode);
+    template <class Element, class Encode>
+    Outcomes ask_to_alter(std::span<const Element> wanted, Encode encode, bool applies);
+    std::optional<std::int64_t> request_limit();
     Result<void> add_config(TopicDescription& description);
 };
 

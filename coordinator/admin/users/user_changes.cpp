@@ -55,7 +55,7 @@ Result<AdminAnswer> change_user(const AdminCluster& cluster, const AdminRequest&
     if (!command.keeps_password) {
         overrides.note_change(change, replaced_fingerprints(cluster.folder, change));
     }
-    ClusterIssuer issuer(cluster, approved);
+    ClusterIssuer issuer(cluster, {approved});
     UserAccounts accounts(users_folder(cluster.folder), command.required, issuer);
     AdminAnswer answer;
     TRY_VOID(overrides.commit([&]() -> Result<void> {

@@ -22,6 +22,21 @@
 namespace ballast {
 namespace {
 
+constexpr std::size_t kSaltBytes = 12;
+
+using ScramOutcomes = std::map<std::string, Result<void>>;
+
+// With ZooKeeper, this error makes ask_any_broker() try the next broker.
+Result<ScramOutcomes> decode_from_controller(std::string_view body) {
+    TRY(auto outcomes, kafka::decode_scram_outcomes(body));
+    for (const auto& [user, outcome] : outcomes) {
+        if (!outcome && outcome.error().code == "NOT_CONTROLLER") {
+            return std::unexpected(outcome.error());
+        }
+    }
+    return outcomes;
+}
+
 boost::asio::awaitable<Result<std::vector<kafka::ScramUser>>> ask_scram_users(
     kafka::Exchange& exchange, std::string request, kafka::CallLimit limit) {
     CO_TRY_VOID(co_await exchange.negotiate(limit));
@@ -90,25 +105,55 @@ ClusterFolder folder_with_ca(const ClusterFolder& folder) {
                : ClusterFolder{folder.coordinator().root};
 }
 
-Result<std::vector<kafka::ScramMechanism>> ClusterIssuer::mechanisms(const std::string& user) {
-    TRY(const auto all,
-        scram_users_of_any_broker(cluster_, kafka::encode_describe_scram_user(user)));
-    const auto found = std::ranges::find(all, user, &kafka::ScramUser::name);
-    return found == all.end() ? std::vector<kafka::ScramMechanism>{} : found->mechanisms;
+Result<void> ClusterIssuer::look_up(const std::vector<std::string>& users) {
+    if (users.empty()) {  // An empty list would mean all.
+        return {};
+    }
+    TRY(auto found, scram_users_of_any_broker(cluster_, kafka::encode_describe_scram_users(users)));
+    for (const auto& user : users) {
+        looked_up_[user].clear();
+    }
+    for (auto& user : found) {
+        looked_up_[user.name] = std::move(user.mechanisms);
+    }
+    return {};
 }
 
-Result<void> ClusterIssuer::set_password(const std::string& user, kafka::ScramMechanism mechanism,
-                                         std::string_view password) {
-    TRY_VOID(alter(user, mechanism, password, false));
-    await_brokers(user, mechanism, true);
-    return {};
+Result<std::vector<kafka::ScramMechanism>> ClusterIssuer::mechanisms(const std::string& user) {
+    TRY_VOID(looked_up_.contains(user) ? Result<void>() : look_up({user}));
+    return std::move(looked_up_.extract(user).mapped());
+}
+
+Outcomes ClusterIssuer::set_passwords(kafka::ScramMechanism mechanism,
+                                      std::vector<kafka::ScramPassword> passwords) {
+    std::vector<std::string> users;
+    for (auto& one : passwords) {
+        one.salt = random_hex(kSaltBytes);
+        users.emplace_back(one.user);
+    }
+    auto request = guard::request_for(approvals_, mechanism, passwords);
+    if (!request) {
+        return Outcomes(users.size(), std::unexpected(request.error()));
+    }
+    auto outcomes = outcomes_by_key(
+        users, ask_any_broker<ScramOutcomes>(
+                   broker_agents(cluster_), [&](kafka::Exchange& exchange, kafka::CallLimit limit) {
+                       return exchange.ask(kafka::ApiKey::alter_user_scram_credentials, *request,
+                                           decode_from_controller, limit);
+                   }));
+    OPENSSL_cleanse(request->data(), request->size());
+    continue_batch(users, outcomes, [&](const std::vector<std::string>& changed) {
+        await_brokers(changed, mechanism, true);
+        return Outcomes(changed.size());
+    });
+    return outcomes;
 }
 
 Result<void> ClusterIssuer::delete_password(const std::string& user,
                                             kafka::ScramMechanism mechanism) {
-    TRY_VOID(alter(user, mechanism, random_hex(kGeneratedPasswordBytes), true));
-    TRY_VOID(alter(user, mechanism, "", true));
-    await_brokers(user, mechanism, false);
+    TRY_VOID(send_removal(user, mechanism, random_hex(kGeneratedPasswordBytes)));
+    TRY_VOID(send_removal(user, mechanism, ""));
+    await_brokers({user}, mechanism, false);
     return {};
 }
 
@@ -122,15 +167,14 @@ bool ClusterIssuer::is_certificate_revoked(const std::string& user) {
     return has_revoked_certificate(cluster_.folder, read_revocations(cluster_.folder), user);
 }
 
-Result<void> ClusterIssuer::alter(const std::string& user, kafka::ScramMechanism mechanism,
-                                  std::string_view password, bool is_removal) {
-    constexpr std::size_t kSaltBytes = 12;
-    if (!approval_ || (*approval_)->user != user ||
-        ((*approval_)->kind == guard::UserChange::Kind::remove) != is_removal) {
+Result<void> ClusterIssuer::send_removal(const std::string& user, kafka::ScramMechanism mechanism,
+                                         std::string_view password) {
+    if (approvals_.size() != 1 || approvals_.front()->user != user ||
+        approvals_.front()->kind != guard::UserChange::Kind::remove) {
         return fail(ErrorKind::internal, "this change of user " + user + " has no approval",
                     "NOT_APPROVED");
     }
-    auto request = request_for(*approval_, mechanism, password, random_hex(kSaltBytes));
+    auto request = request_for(approvals_.front(), mechanism, password, random_hex(kSaltBytes));
     auto done = ask_any_broker<void>(
         broker_agents(cluster_), [&](kafka::Exchange& exchange, kafka::CallLimit limit) {
             return exchange.ask(kafka::ApiKey::alter_user_scram_credentials, request,
@@ -142,22 +186,24 @@ Result<void> ClusterIssuer::alter(const std::string& user, kafka::ScramMechanism
 
 // KRaft brokers learn of a change after the controller has confirmed it. The next command must see
 // it, so this waits for that; the change is made even if a broker stays behind.
-void ClusterIssuer::await_brokers(const std::string& user, kafka::ScramMechanism mechanism,
-                                  bool exists) {
+void ClusterIssuer::await_brokers(const std::vector<std::string>& users,
+                                  kafka::ScramMechanism mechanism, bool exists) {
     const SystemClock clock;
     const auto deadline = clock.steady() + std::chrono::seconds{5};
     const auto differs = [&](const auto& answer) {
-        const auto& users = answer.second;
-        return (!users.empty() && std::ranges::count(users.front().mechanisms, mechanism) > 0) !=
-               exists;
+        const auto have_it =
+            std::ranges::count_if(answer.second, [&](const kafka::ScramUser& user) {
+                return std::ranges::count(user.mechanisms, mechanism) > 0;
+            });
+        return have_it != (exists ? std::ssize(users) : 0);
     };
     const auto is_behind = [&] {
         return std::ranges::any_of(
-            scram_users_by_broker(cluster_, kafka::encode_describe_scram_user(user)), differs);
+            scram_users_by_broker(cluster_, kafka::encode_describe_scram_users(users)), differs);
     };
     boost::asio::io_context io;
     while (is_behind() && clock.steady() < deadline) {
-        boost::asio::steady_timer(io, std::chrono::milliseconds{50}).wait();
+        boost::asio::steady_timer(io, std::chrono::milliseconds{10}).wait();
     }
 }
 
@@ -195,7 +241,9 @@ Result<Json::Value> list_users(const AdminCluster& cluster) {
             entry["certificate_ends"] = ends ? to_rfc3339(*ends) : "";
         }
         out["users"].append(std::move(entry));
-        if (files.pending_password) {
+        // A change that still runs holds the lock.
+        if (files.pending_password && !is_locked(cluster.folder.state_lock()) &&
+            accounts.files(name).pending_password) {
             out["warnings"].append(unfinished_change(name, files));
         }
         if (has_revoked_certificate(cluster.folder, revoked, name)) {

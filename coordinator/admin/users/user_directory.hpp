@@ -33,12 +33,14 @@ class ClusterIssuer : public CredentialIssuer {
   public:
     // Without an approval, it only reads.
     explicit ClusterIssuer(const AdminCluster& cluster,
-                           std::optional<guard::Approved<guard::UserChange>> approval = {})
-        : cluster_(cluster), approval_(std::move(approval)) {}
+                           std::vector<guard::Approved<guard::UserChange>> approvals = {})
+        : cluster_(cluster), approvals_(std::move(approvals)) {}
 
+    // Answers the next call of mechanisms() for each of these users with one request.
+    Result<void> look_up(const std::vector<std::string>& users);
     Result<std::vector<kafka::ScramMechanism>> mechanisms(const std::string& user) override;
-    Result<void> set_password(const std::string& user, kafka::ScramMechanism mechanism,
-                              std::string_view password) override;
+    Outcomes set_passwords(kafka::ScramMechanism mechanism,
+                           std::vector<kafka::ScramPassword> passwords) override;
     // A controller that has lost the credential would crash on its deletion, and at each start
     // after it. So this first gives every node a credential whose password nobody knows.
     Result<void> delete_password(const std::string& user, kafka::ScramMechanism mechanism) override;
@@ -48,11 +50,13 @@ class ClusterIssuer : public CredentialIssuer {
 
   private:
     const AdminCluster& cluster_;
-    std::optional<guard::Approved<guard::UserChange>> approval_;
+    std::vector<guard::Approved<guard::UserChange>> approvals_;
+    std::map<std::string, std::vector<kafka::ScramMechanism>> looked_up_;
 
-    Result<void> alter(const std::string& user, kafka::ScramMechanism mechanism,
-                       std::string_view password, bool is_removal);
-    void await_brokers(const std::string& user, kafka::ScramMechanism mechanism, bool exists);
+    Result<void> send_removal(const std::string& user, kafka::ScramMechanism mechanism,
+                              std::string_view password);
+    void await_brokers(const std::vector<std::string>& users, kafka::ScramMechanism mechanism,
+                       bool exists);
 };
 
 // The warning for a user that has a pending password.

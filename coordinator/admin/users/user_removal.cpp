@@ -46,10 +46,10 @@ Result<void> UserRemoval::read_rights(const coordinator::Inventory& kept) {
 Result<void> UserRemoval::remove_rights() const {
     ClusterKafka kafka(cluster_);
     TRY(const auto acls, guard::approve(rights_.acls, {}));
-    TRY_VOID(kafka.send(acls));
+    TRY_VOID(kafka.send_batch(std::array{ApprovedChange(acls)}).front());
     for (const auto& quota : rights_.quotas) {
         TRY(const auto approved, guard::approve(quota, {}));
-        TRY_VOID(kafka.send(approved));
+        TRY_VOID(kafka.send_batch(std::array{ApprovedChange(approved)}).front());
     }
     return {};
 }

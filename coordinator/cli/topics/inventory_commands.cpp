@@ -14,6 +14,7 @@
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
+#include "coordinator/cli/topics/export_file.hpp"
 #include "coordinator/host/client/document_file.hpp"
 #include "coordinator/inventory/inventory_json.hpp"
 
@@ -32,12 +33,12 @@ Result<Json::Value> exported(const std::string& before, const ClusterChoice& cho
 
 Result<Inventory> read_inventory_file(const std::string& file, Terminal& terminal) {
     TRY(const auto text, read_input(file));
-    auto inventory = coordinator::parse_inventory(text);
+    const auto root = parse_export(text);
+    auto inventory = root ? coordinator::inventory_from_json(*root) : std::unexpected(root.error());
     if (!inventory) {
         return std::unexpected(in_context(inventory.error(), shown_name(file)));
     }
-    const auto root = parse_json(text, {.bytes = text.size()}).value_or(Json::Value());
-    if (const auto warning = coordinator::null_host_warning(root); !warning.empty()) {
+    if (const auto warning = coordinator::null_host_warning(*root); !warning.empty()) {
         print_warning(terminal, warning);
     }
     return inventory;

@@ -447,4 +447,33 @@ Result<void> KafkaModel::send(const Approved<guard::UserChange>& change,
     });
 }
 
+Outcomes KafkaModel::validate_batch(ChangeBatch batch) {
+    const auto check = [&]<class Kind>(const Kind& one) {
+        if constexpr (std::same_as<Kind, DeclaredUserChange>) {
+            return one.user.is_deleted ? Result<void>() : validate(one.user);
+        } else if constexpr (requires { this->validate(*one); }) {
+            return validate(*one);
+        } else {
+            return Result<void>();
+        }
+    };
+    return to_vector(batch,
+                     [&](const ApprovedChange& change) { return std::visit(check, change); });
+}
+
+Outcomes KafkaModel::validate_groups(std::span<const guard::GroupChange> changes) {
+    return to_vector(changes, [&](const auto& change) { return validate(change); });
+}
+
+Outcomes KafkaModel::send_batch(ChangeBatch batch) {
+    const auto make = [&]<class Kind>(const Kind& one) {
+        if constexpr (std::same_as<Kind, DeclaredUserChange>) {
+            return send(one.change, one.user, one.found);
+        } else {
+            return send(one);
+        }
+    };
+    return to_vector(batch, [&](const ApprovedChange& change) { return std::visit(make, change); });
+}
+
 }  // namespace ballast::sim

@@ -103,21 +103,26 @@ class KafkaModel final : public KafkaAdmin {
         const std::vector<std::string>& names) override;
     guard::AclContext acl_context() override;
     Result<bool> has_client_topics() override { return !topics.empty(); }
-    Result<void> validate(const guard::TopicCreation& change) override;
-    Result<void> validate(const guard::TopicChange& change) override;
-    Result<void> validate(const guard::BrokerChange& /*change*/) override { return reach(); }
-    Result<void> validate(const guard::QuotaChange& /*change*/) override { return reach(); }
-    Result<void> validate(const guard::GroupChange& change) override;
-    Result<void> validate(const document::DeclaredUser& user) override;
-    Result<void> send(const Approved<guard::TopicCreation>& change) override;
-    Result<void> send(const Approved<guard::TopicChange>& change) override;
-    Result<void> send(const Approved<guard::TopicDeletion>& change) override;
-    Result<void> send(const Approved<guard::BrokerChange>& change) override;
-    Result<void> send(const Approved<guard::GroupChange>& change) override;
-    Result<void> send(const Approved<guard::AclChange>& change) override;
-    Result<void> send(const Approved<guard::QuotaChange>& change) override;
+    // Like Kafka, it decides on each change of a batch separately.
+    Outcomes validate_batch(ChangeBatch batch) override;
+    Outcomes validate_groups(std::span<const guard::GroupChange> changes) override;
+    Outcomes send_batch(ChangeBatch batch) override;
+
+    Result<void> validate(const guard::TopicCreation& change);
+    Result<void> validate(const guard::TopicChange& change);
+    Result<void> validate(const guard::BrokerChange& /*change*/) { return reach(); }
+    Result<void> validate(const guard::QuotaChange& /*change*/) { return reach(); }
+    Result<void> validate(const guard::GroupChange& change);
+    Result<void> validate(const document::DeclaredUser& user);
+    Result<void> send(const Approved<guard::TopicCreation>& change);
+    Result<void> send(const Approved<guard::TopicChange>& change);
+    Result<void> send(const Approved<guard::TopicDeletion>& change);
+    Result<void> send(const Approved<guard::BrokerChange>& change);
+    Result<void> send(const Approved<guard::GroupChange>& change);
+    Result<void> send(const Approved<guard::AclChange>& change);
+    Result<void> send(const Approved<guard::QuotaChange>& change);
     Result<void> send(const Approved<guard::UserChange>& change, const document::DeclaredUser& user,
-                      const UserState& found) override;
+                      const UserState& found);
 
     // A kill comes before the write, or between the write and its answer.
     Result<void> write(const std::function<void()>& change);

@@ -173,7 +173,9 @@ TEST_F(TopicClientTest, NeverSendsAnExcessivePartitionCount) {
     topic.partitions = 100'001;
     for (const auto& result :
          {client().create(guard::approve(topic, {}).value()),
-          client().validate(TopicChange{.topic = "orders", .partitions_to = 999'999})}) {
+          client()
+              .validate(std::array{TopicChange{.topic = "orders", .partitions_to = 999'999}})
+              .front()}) {
         ASSERT_FALSE(result);
         EXPECT_EQ(result.error().code, "TOO_MANY_PARTITIONS");
     }

@@ -10,6 +10,7 @@
 #include <set>
 #include <utility>
 
+#include "common/base/collect.hpp"
 #include "common/base/text.hpp"
 
 namespace ballast::cli {
@@ -35,11 +36,13 @@ class FailingUserWorld : public CredentialIssuer, public FileCalls {
         return found;
     }
     // Two steps each: the request may be lost, or the answer.
-    Result<void> set_password(const std::string& user, ScramMechanism mechanism,
-                              std::string_view password) override {
-        TRY_VOID(step());
-        passwords[user][mechanism] = password;
-        return step();
+    Outcomes set_passwords(ScramMechanism mechanism,
+                           std::vector<kafka::ScramPassword> given) override {
+        return to_vector(given, [&](const kafka::ScramPassword& one) -> Result<void> {
+            TRY_VOID(step());
+            passwords[std::string(one.user)][mechanism] = one.password;
+            return step();
+        });
     }
     Result<void> delete_password(const std::string& user, ScramMechanism mechanism) override {
         TRY_VOID(step());
@@ -118,6 +121,35 @@ TEST_F(UserAccountChanges, CreateFinishesWithAStoredPendingPassword) {
     ASSERT_TRUE(accounts_.create("billing"));
     EXPECT_EQ(kept_password("billing"), trim(pending));
     expect_whole("billing");
+}
+
+TEST_F(UserAccountChanges, ABatchCanBeRepeatedAfterAKillAtAnyStep) {
+    for (int step = 0;; ++step) {
+        const std::vector names{"a" + std::to_string(step), "b" + std::to_string(step)};
+        const auto complete = [&]() -> Result<void> {
+            std::vector<Issuance> batch;
+            for (const auto& name : names) {
+                TRY(batch.emplace_back(), accounts_.plan_completion(name, ""));
+            }
+            for (const auto& outcome : accounts_.issue_all(batch)) {
+                TRY_VOID(outcome);
+            }
+            return {};
+        };
+        const bool was_killed = interrupt(step, complete);
+        const auto before = world_.passwords;
+        ASSERT_TRUE(complete()) << step;
+        for (const auto& name : names) {
+            expect_whole(name);
+            for (const auto& [mechanism, password] :
+                 before.contains(name) ? before.at(name) : world_.passwords[name]) {
+                EXPECT_EQ(password, kept_password(name)) << step;
+            }
+        }
+        if (!was_killed) {
+            break;
+        }
+    }
 }
 
 TEST_F(UserAccountChanges, CreateKeepsAPasswordThatOnlyKafkaHas) {

@@ -42,6 +42,23 @@ TEST_F(Blocking, RunsElsewhereAndGoesOnWhereItWas) {
     EXPECT_NE(run(where_it_runs(pool_)), std::this_thread::get_id());
 }
 
+TEST_F(Blocking, AResultDoesNotWaitForTheRestOfTheQueue) {
+    net::thread_pool one(1);
+    std::promise<void> queued;
+    std::promise<void> go_on;
+    bool has_result = false;
+    net::co_spawn(context_, run_blocking(one, [&] { queued.get_future().wait(); }),
+                  [&](const std::exception_ptr&) { has_result = true; });
+    context_.restart();
+    context_.poll();
+    net::post(one, [&] { go_on.get_future().wait(); });
+    queued.set_value();
+    run_until([&] { return has_result; });
+    go_on.set_value();
+    one.join();
+    EXPECT_TRUE(has_result);
+}
+
 TEST_F(Blocking, WhatTheWorkThrowsComesToItsCaller) {
     std::exception_ptr thrown;
     net::co_spawn(context_,

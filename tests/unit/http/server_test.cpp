@@ -12,6 +12,7 @@
 #include <boost/asio/write.hpp>
 
 #include "common/http/envelope.hpp"
+#include "common/net/pause.hpp"
 #include "tests/unit/http/io_fixture.hpp"
 
 namespace ballast::test {
@@ -65,6 +66,16 @@ class Server : public IoFixture {
              .handler = [this](const Request&) { return wait(); }},
             {.method = "POST", .pattern = "/post", .handler = ok},
             {.method = "GET",
+             .pattern = "/vital",
+             .least = kAnyone,
+             .handler = ok,
+             .is_vital = true},
+            {.method = "GET",
+             .pattern = "/until_gone",
+             .least = kAnyone,
+             .handler = [this](Request request) { return wait_for_hang_up(std::move(request)); },
+             .notices_hang_up = true},
+            {.method = "GET",
              .pattern = "/follow",
              .least = kAnyone,
              .handler = [this](const Request&,
@@ -90,6 +101,14 @@ class Server : public IoFixture {
             options);
         EXPECT_TRUE(server->listen("127.0.0.1", 0));
         return server;
+    }
+
+    net::awaitable<Response> wait_for_hang_up(Request request) {
+        waiting_ = true;
+        while (!request.hang_up.stop_requested()) {
+            co_await async_pause(std::chrono::milliseconds{1});
+        }
+        co_return Response{};
     }
 
     // Until go_on_ is cancelled.
@@ -240,6 +259,52 @@ TEST_F(Server, ConnectionsAreCapped) {
     first.close();
     run_until([&] { return server->connections() == 1; });
     EXPECT_EQ(get(*server, "/ok")->status, 200);
+}
+
+TEST_F(Server, AVitalRouteIsAnsweredWithoutRoom) {
+    const auto server = start({.connections = 1});
+    auto first = connect_and_ask(*server, kViewer);
+    EXPECT_EQ(get(*server, "/vital").value().status, 200);
+    auto other = connect(*server);
+    EXPECT_THAT(talk(other, "GET /ok HTTP/1.1\r\nHost: h\r\n\r\n"), HasSubstr("Retry-After: 1"));
+    EXPECT_FALSE(is_closed(first));
+}
+
+TEST_F(Server, AnIdleConnectionMakesRoomAndABusyOneDoesNot) {
+    const auto server = start({.connections = 1, .idle_yields = {}});
+    auto idle = connect_and_ask(*server, kViewer);
+    auto busy = connect(*server);
+    net::write(busy,
+               net::buffer(std::string("GET /wait HTTP/1.1\r\nHost: h\r\n") + kViewer + "\r\n"));
+    run_until([&] { return waiting_; });
+    EXPECT_TRUE(is_closed(idle));
+    EXPECT_EQ(get(*server, "/ok").value().status, 503);
+}
+
+TEST_F(Server, SlowReadersHoldOnlyLimitedMemory) {
+    const auto server = start({.held_bytes = 1});
+    const std::string request =
+        "GET /answer_large HTTP/1.1\r\nHost: h\r\nConnection: close\r\n\r\n";
+    auto slow = connect(*server);
+    net::write(slow, net::buffer(request));
+    run_until([&] { return slow.available() > 0; });
+    auto second = connect(*server);
+    EXPECT_THAT(talk(second, request).substr(0, 20), StartsWith("HTTP/1.1 503 "));
+    EXPECT_EQ(get(*server, "/ok").value().status, 200);
+    slow.close();
+    run_until([&] { return server->connections() == 0; });
+    auto third = connect(*server);
+    EXPECT_THAT(talk(third, request).substr(0, 20), StartsWith("HTTP/1.1 200 "));
+}
+
+TEST_F(Server, AHandlerLearnsThatItsClientHasHungUp) {
+    const auto server = start();
+    auto client = connect(*server);
+    net::write(client, net::buffer(std::string("GET /until_gone HTTP/1.1\r\nHost: h\r\n\r\n")));
+    run_until([&] { return waiting_; });
+    EXPECT_EQ(server->connections(), 1U);
+    client.close();
+    run_until([&] { return server->connections() == 0; });
 }
 
 TEST_F(Server, SilentConnectionsWithoutRoomAreBoundedAndHideNoRefusal) {

@@ -59,6 +59,25 @@ TEST_F(LogReaderTest, FindsNothingWithoutFiles) {
     EXPECT_THAT(messages(tail(5)), IsEmpty());
 }
 
+TEST_F(LogReaderTest, EveryTailIsTheEndOfTheWholeLog) {
+    auto text = store(LogFormat::text, 1U << 30U);
+    for (int i = 0; i < 120; ++i) {
+        // Some entries are longer than the first windows.
+        std::string message = std::to_string(i);
+        for (int line = 0; line < (i % 40 == 39 ? 3000 : i * 7 % 50); ++line) {
+            message += "\na further line of it";
+        }
+        text.append(test::entry(i, message));
+    }
+    const auto all = messages();
+    ASSERT_THAT(all, SizeIs(120));
+    for (std::ptrdiff_t count = 1; count <= 120; count += 7) {
+        EXPECT_TRUE(messages(tail(static_cast<std::size_t>(count))) ==
+                    std::vector(all.end() - count, all.end()))
+            << count;
+    }
+}
+
 TEST_F(LogReaderTest, ReadsBackWhatWasStoredInBothFormats) {
     LogEntry failed = test::entry(1, "failed\n\twith a tab\nError: not native here");
     failed.level = LogLevel::error;

@@ -1,0 +1,99 @@
+#include "coordinator/admin/change_batch.hpp"
+
+#include "common/base/collect.hpp"
+#include "common/base/json_values.hpp"
+#include "common/yaml/emit.hpp"
+#include "coordinator/cli/topics/export_file.hpp"
+#include "coordinator/inventory/inventory_json.hpp"
+#include "tests/unit/declarations/declared_objects.hpp"
+
+namespace ballast {
+namespace {
+
+template <class Change>
+ApprovedChange approved_change(Change change) {
+    return guard::approve(std::move(change), {.loss = true}).value();
+}
+
+ApprovedChange new_topic(const std::string& name, int partitions) {
+    return approved_change(guard::TopicCreation{.name = name, .partitions = partitions});
+}
+
+std::vector<std::size_t> batch_sizes(const std::vector<ApprovedChange>& changes) {
+    return to_vector(split_into_batches(changes), [](ChangeBatch batch) { return batch.size(); });
+}
+
+TEST(ChangeBatches, EndAtALimitAnotherKindARepeatedObjectOrADeletion) {
+    EXPECT_THAT(batch_sizes({new_topic("a", 900), new_topic("b", 900), new_topic("c", 900)}),
+                ElementsAre(2, 1));
+    EXPECT_THAT(batch_sizes({new_topic("a", 1), new_topic("b", 9000), new_topic("c", 1)}),
+                ElementsAre(1, 1, 1));
+    const auto quota = approved_change(guard::QuotaChange{.entity = {{"user", "u"}}});
+    EXPECT_THAT(batch_sizes({new_topic("a", 1), quota, quota}), ElementsAre(1, 1, 1));
+    EXPECT_THAT(batch_sizes({approved_change(guard::TopicDeletion{"a.b"}), new_topic("a_b", 1),
+                             new_topic("c", 1)}),
+                ElementsAre(1, 2));
+}
+
+TEST(ChangeBatches, TheirEventsNameEveryObject) {
+    std::vector<ApprovedChange> changes;
+    changes.reserve(900);
+    for (int i = 0; i < 900; ++i) {
+        changes.push_back(new_topic("topic-" + std::to_string(i), 1));
+    }
+    std::string all;
+    for (const auto& event : announcements_of(changes)) {
+        EXPECT_LT(event.size(), 4500U);
+        all += event + ",";
+    }
+    for (int i = 0; i < 900; ++i) {
+        EXPECT_TRUE(all.contains(" topic-" + std::to_string(i) + ",")) << i;
+    }
+}
+
+TEST_F(DeclaredObjects, ARefusedTopicLeavesTheRestOfItsBatch) {
+    EXPECT_THAT(declare("topics: [{name: b}, {name: c, config: {retention.ms: x}}, {name: d}]"),
+                ElementsAre("created topic b", "created topic d"));
+    EXPECT_THAT(report_.refused, ElementsAre(HasSubstr("topic c")));
+}
+
+TEST_F(DeclaredObjects, OnlyTheRefusedChangesOfABatchLoseTheirOverrides) {
+    declare(
+        "topics: [{name: b, config: {retention.ms: 10}}, {name: c, config: {retention.ms: 10}}]");
+    const auto longer = [&](std::size_t i) {
+        return plan_change(kafka_.describe(i == 0 ? "b" : "c").value(),
+                           {.config = {{"retention.ms", "99"}}})
+            .value();
+    };
+    Overrides overrides(kafka_.store());
+    overrides.commit_each(
+        2, [&](std::size_t i) { overrides.note_change(longer(i)); },
+        [] { return Outcomes{fail(ErrorKind::refused, "a policy"), Result<void>()}; });
+    pass();
+    EXPECT_THAT(report_.overrides, ElementsAre("retention.ms of topic c is 99"));
+}
+
+TEST(ExportFile, ItsYamlMeansTheSameAsItsJson) {
+    const coordinator::Inventory inventory{
+        .topics =
+            {{"007",
+              {3,
+               2,
+               {{"retention.ms", "9223372036854775807"}, {"a", "0.50"}, {"b", ""}, {"c", "null"}}}},
+             {"true", {1, 1, {}}}},
+        .quotas = {{{{"user", "1e3"}}, {{"request_percentage", 12.5}}},
+                   {{{"client-id", std::nullopt}}, {{"producer_byte_rate", 1e9}}}},
+        .acls = std::set{sim::read_acl("*", "*"), sim::read_acl("a: b", "12")}};
+    const auto json = to_json_value(inventory);
+    const auto read = coordinator::inventory_from_json(cli::parse_export(yaml::emit(json)).value());
+    ASSERT_TRUE(read) << read.error().message;
+    EXPECT_EQ(to_json_value(*read), json);
+}
+
+TEST(JsonValues, AreCountedOutsideStrings) {
+    EXPECT_FALSE(has_more_json_values(R"({"a,[":[1,"\",{"]})", 4));
+    EXPECT_TRUE(has_more_json_values(R"({"a,[":[1,"\\",2]})", 4));
+}
+
+}  // namespace
+}  // namespace ballast
