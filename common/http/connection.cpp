@@ -263,16 +263,17 @@ class ConnectionLoop {
         auto peer = router_.identify(head.method, head.headers, peer_);
         auto match = peer ? router_.match(head.method, target->path, peer->role)
                           : std::expected<Match, Response>(std::unexpected(peer.error()));
+        activity_.known |= match && (peer->role != Role::none || router_.is_open());
+        if (activity_.is_turned_away && (!match || !match->route->is_vital)) {
+            co_return Refused{busy_response("the server has too many connections")};
+        }
         if (!match) {
             // With a body, what follows cannot be told from a next request without reading it.
             const bool whole = !head.has_body && parser_.parse_body(0).has_value();
             co_return Refused{std::move(match).error(), whole && head.keep_alive, !whole};
         }
-        activity_.known |= peer->role != Role::none || router_.is_open();
+
         pattern_ = match->route->pattern;
-        if (activity_.is_turned_away && !match->route->is_vital) {
-            co_return Refused{busy_response("the server has too many connections")};
-        }
         auto lists = take_lists(*target, match->route->repeats);
         if (!lists) {
             co_return Refused{std::move(lists).error()};

@@ -10,9 +10,7 @@ namespace {
 
 using guard::Approved;
 
-// A KRaft controller serves no other request while it works on a batch, and writes at most 10,000
-// records for one. An agent relays at most 1 MiB.
-constexpr std::size_t kMostBatchRecords = 2000;
+// An agent relays at most 1 MiB.
 constexpr std::size_t kMostBatchBytes = std::size_t{512} << 10U;
 
 struct BatchEntry {
@@ -90,7 +88,8 @@ BatchEntry entry_of_any(const ApprovedChange& change) {
 
 }  // namespace
 
-std::vector<ChangeBatch> split_into_batches(std::span<const ApprovedChange> changes) {
+std::vector<ChangeBatch> split_into_batches(std::span<const ApprovedChange> changes,
+                                            std::size_t most_records) {
     std::vector<ChangeBatch> batches;
     BatchEntry sum;
     std::set<std::string> names;
@@ -99,8 +98,8 @@ std::vector<ChangeBatch> split_into_batches(std::span<const ApprovedChange> chan
         entry.bytes += entry.name.size();
         sum.records += entry.records;
         sum.bytes += entry.bytes;
-        if (entry.kind == sum.kind && sum.records <= kMostBatchRecords &&
-            sum.bytes <= kMostBatchBytes && !names.contains(entry.name)) {
+        if (entry.kind == sum.kind && sum.records <= most_records && sum.bytes <= kMostBatchBytes &&
+            !names.contains(entry.name)) {
             batches.back() = {batches.back().data(), batches.back().size() + 1};
         } else {
             batches.push_back(changes.subspan(i, 1));

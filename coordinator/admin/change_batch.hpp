@@ -32,8 +32,14 @@ using ApprovedChange =
                  guard::Approved<guard::QuotaChange>, DeclaredUserChange>;
 using ChangeBatch = std::span<const ApprovedChange>;
 
+// A KRaft controller serves no other request while it works on a batch, and writes at most 10,000
+// records for one. With ZooKeeper, each object is a write of its own.
+inline constexpr std::size_t kMostBatchRecords = 2000;
+inline constexpr std::size_t kMostZooKeeperRecords = 200;
+
 // Splits the changes in their order. The changes of a batch are independent of each other.
-std::vector<ChangeBatch> split_into_batches(std::span<const ApprovedChange> changes);
+std::vector<ChangeBatch> split_into_batches(std::span<const ApprovedChange> changes,
+                                            std::size_t most_records);
 
 // The events that name the objects of a batch before it is sent.
 std::vector<std::string> announcements_of(ChangeBatch batch);

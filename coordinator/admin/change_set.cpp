@@ -109,7 +109,7 @@ Result<guard::Effects> make_changes(KafkaAdmin& kafka, Overrides overrides, Chan
         approved.emplace_back(std::move(approval));
         return {};
     }));
-    const auto batches = split_into_batches(approved);
+    const auto batches = kafka.batches_of(approved);
     for (const auto batch : batches) {
         TRY_VOID(summarize(kafka.validate_batch(batch)));
     }

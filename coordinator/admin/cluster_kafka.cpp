@@ -168,6 +168,11 @@ Result<bool> ClusterKafka::has_client_topics() {
     });
 }
 
+std::size_t ClusterKafka::most_batch_records() {
+    return read_metadata_version(cluster_).value_or(0) > 0 ? kMostBatchRecords
+                                                           : kMostZooKeeperRecords;
+}
+
 Outcomes ClusterKafka::validate_groups(std::span<const guard::GroupChange> changes) {
     return ask_about_settings(cluster_, to_vector(changes, &guard::GroupChange::group),
                               guard::validation_for(changes));

@@ -24,6 +24,7 @@ class ClusterKafka final : public KafkaAdmin {
         const std::vector<std::string>& names) override;
     guard::AclContext acl_context() override;
     Result<bool> has_client_topics() override;
+    std::size_t most_batch_records() override;
 
     Outcomes validate_batch(ChangeBatch batch) override;
     Outcomes validate_groups(std::span<const guard::GroupChange> changes) override;

@@ -41,11 +41,15 @@ class KafkaAdmin {
     virtual guard::AclContext acl_context() = 0;
     // Whether there is any topic besides the internal ones.
     virtual Result<bool> has_client_topics() = 0;
+    virtual std::size_t most_batch_records() { return kMostBatchRecords; }
+    std::vector<ChangeBatch> batches_of(std::span<const ApprovedChange> changes) {
+        return split_into_batches(changes, changes.size() > 1 ? most_batch_records() : 0);
+    }
 
     // These return the refusal that each change would get. Kafka cannot validate ACLs or deletions.
     virtual Outcomes validate_batch(ChangeBatch batch) = 0;
     virtual Outcomes validate_groups(std::span<const guard::GroupChange> changes) = 0;
-    // It takes a batch of split_into_batches(), or a part of one.
+    // It takes a batch of batches_of(), or a part of one.
     virtual Outcomes send_batch(ChangeBatch batch) = 0;
 };
 

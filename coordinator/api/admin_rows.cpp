@@ -32,8 +32,12 @@ std::string event_of(const AdminRoute& route, const http::Request& request,
                        request.path, error.message);
 }
 
+bool is_large(const http::Request& request) {
+    return request.body.size() > (std::size_t{256} << 10U);
+}
+
 Error client_hung_up() {
-    return {ErrorKind::unreachable, "the client closed its connection", "CONNECTION_CLOSED"};
+    return {ErrorKind::refused, "the client closed its connection", "CONNECTION_CLOSED"};
 }
 
 // It ends a read at its next request to Kafka once the client is gone.
@@ -63,7 +67,8 @@ std::string with_caller(const std::string& event, const http::Peer& peer) {
 
 Result<AdminAnswer> call_for_client(const AdminRoute& route, const AdminCluster& cluster,
                                     const http::Request& request) {
-    if (request.hang_up.stop_requested()) {
+    // A large change may have waited for minutes, and its user may have given up.
+    if (request.hang_up.stop_requested() && (only_reads(route) || is_large(request))) {
         return std::unexpected(client_hung_up());
     }
     auto own = cluster;
@@ -94,7 +99,6 @@ void add_group_stalls(const Usage& usage, Json::Value& body) {
 
 boost::asio::awaitable<http::Response> serve_admin(ApiParts& parts, const AdminRoute& route,
                                                    http::Request request) {
-    constexpr std::size_t kLargeBody = std::size_t{256} << 10U;
     const bool shows_stalls =
         request.method == "GET" && (request.path == "/v1/group" || request.path == "/v1/groups");
     Result<AdminAnswer> answer;
@@ -107,8 +111,8 @@ boost::asio::awaitable<http::Response> serve_admin(ApiParts& parts, const AdminR
         }
         return with_caller(event_of(route, request, answer), request.peer);
     };
-    const auto done = co_await (parts.serve ? parts.serve(work, request.body.size() > kLargeBody)
-                                            : parts.administer(work));
+    const auto done =
+        co_await (parts.serve ? parts.serve(work, is_large(request)) : parts.administer(work));
     if (!done || !answer) {
         co_return http::error_response(done ? answer.error() : done.error());
     }
@@ -128,7 +132,7 @@ std::vector<ApiOperation> make_admin_rows(ApiParts& parts) {
     for (const auto* const table : {&admin_routes(), &mirror::mirror_routes()}) {
         for (const auto& route : *table) {
             rows.push_back(route.api);
-            rows.back().route.notices_hang_up = only_reads(route);
+            rows.back().route.notices_hang_up = true;
             rows.back().route.handler = http::Handler([&parts, &route](http::Request request) {
                 return serve_admin(parts, route, std::move(request));
             });

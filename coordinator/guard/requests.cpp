@@ -72,6 +72,7 @@ std::vector<std::string> encode_acls(std::vector<kafka::Acl> acls, std::ptrdiff_
                                      std::string (*encode)(const std::vector<kafka::Acl>&)) {
     constexpr std::size_t kMostBytes = std::size_t{900} << 10U;
     constexpr std::size_t kFixedBytes = 16;
+    constexpr std::ptrdiff_t kUsualAcls = 2000;  // The controller serves nobody else meanwhile.
     std::ranges::sort(acls, {}, [](const kafka::Acl& acl) {
         return std::tuple(acl.resource, acl.name != "*", std::string_view(acl.name),
                           !is_prefixed(acl));
@@ -82,7 +83,8 @@ std::vector<std::string> encode_acls(std::vector<kafka::Acl> acls, std::ptrdiff_
         auto end = first;
         for (std::size_t bytes = 0; end != acls.end(); ++end) {
             widest = covers(*widest, *end) ? widest : end;
-            if (bytes > kMostBytes || end - first == most) {
+            if (bytes > kMostBytes || end - first == most ||
+                (widest == end && end - first >= kUsualAcls)) {
                 end = widest == first ? end : widest;
                 break;
             }

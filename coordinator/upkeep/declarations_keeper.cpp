@@ -158,7 +158,8 @@ std::string event_of_pass(const DeclarationReport& report) {
            (warnings.empty() ? "" : ". Warning: " + summary_of(warnings));
 }
 
-net::awaitable<PassOutcome> keep_once(const DeclarationParts& parts, SteadyTime first_response) {
+net::awaitable<PassOutcome> keep_once(const DeclarationParts& parts, SteadyTime first_response,
+                                      std::set<std::string>& announced) {
     if (!check_state_current(parts.upkeep.views.view())) {
         co_return PassOutcome::unfinished;
     }
@@ -172,7 +173,16 @@ net::awaitable<PassOutcome> keep_once(const DeclarationParts& parts, SteadyTime 
     DeclarationReport report;
     const bool is_about_to_deny = will_begin_to_deny(parts.book.active());
     const auto ran = co_await parts.administer([&](const AdminCluster& cluster) {
-        auto passed = apply_stored_declarations(cluster, is_about_to_deny);
+        // A batch that Kafka keeps refusing is announced only once.
+        const auto before = std::exchange(announced, {});
+        auto own = cluster;
+        own.record_event = [&](const std::string& event) {
+            if (!before.contains(event)) {
+                cluster.record_event(event);
+            }
+            announced.insert(event);
+        };
+        auto passed = apply_stored_declarations(own, is_about_to_deny);
         report =
             passed ? *std::move(passed) : DeclarationReport{.waiting = {passed.error().message}};
         return event_of_pass(report);
@@ -204,6 +214,7 @@ net::awaitable<PassOutcome> keep_once(const DeclarationParts& parts, SteadyTime 
 }  // namespace
 
 net::awaitable<void> keep_declarations(DeclarationParts parts) {
+    std::set<std::string> announced;
     const auto& upkeep = parts.upkeep;
     const auto report_unread = [&](const std::string& why =
                                        "they have not been compared with Kafka") {
@@ -241,7 +252,7 @@ net::awaitable<void> keep_declarations(DeclarationParts parts) {
                 schedule = {};
             }
             if (schedule.is_due(upkeep.clock.steady()) && has_metadata) {
-                const auto outcome = co_await keep_once(parts, *first_response);
+                const auto outcome = co_await keep_once(parts, *first_response, announced);
                 schedule.note(outcome, upkeep.clock.steady());
             }
         }

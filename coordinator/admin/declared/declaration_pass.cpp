@@ -55,7 +55,7 @@ class DeclarationPass {
         TRY_VOID(save());
         deadline_ = clock_.steady() + kLongestPhase;
         const auto& changes = steps_.changes();
-        for (const auto batch : split_into_batches(changes)) {
+        for (const auto batch : kafka_.batches_of(changes)) {
             take(batch, static_cast<std::size_t>(batch.data() - changes.data()));
         }
         if (postponed_ > 0) {
@@ -131,19 +131,29 @@ class DeclarationPass {
         return to_vector(numbers, [&](std::size_t number) { return steps_.changes()[number]; });
     }
 
+    // A step that spends a consent goes alone, so that one failure cannot cost many consents.
     void take(ChangeBatch batch, std::size_t first) {
-        const auto& steps = steps_.all();
-        StepNumbers due;
+        StepNumbers together;
         for (auto number = first; number < first + batch.size(); ++number) {
-            if (report_.is_outdated || steps[number].is_urgent || has_time()) {
-                due.push_back(number);
+            if (only_looks() || steps_.all()[number].spends.empty()) {
+                together.push_back(number);
+            } else {
+                take_together(std::exchange(together, {}));
+                take_together({number});
             }
         }
+        take_together(std::move(together));
+    }
+
+    void take_together(StepNumbers due) {
+        const auto& steps = steps_.all();
+        std::erase_if(due, [&](std::size_t number) {
+            return !report_.is_outdated && !steps[number].is_urgent && !has_time();
+        });
         Outcomes outcomes(due.size());
-        // A batch gets an event before it is sent, and a refused change must not repeat that event.
+        // Kafka counts a validation against controller_mutation_rate, so it is not done needlessly.
         const auto needs_check = [&](std::size_t number) {
-            return !report_.is_outdated &&
-                   (options_.is_preview || due.size() > 1 || !steps[number].spends.empty());
+            return !report_.is_outdated && (options_.is_preview || !steps[number].spends.empty());
         };
         continue_batch(due, outcomes, needs_check, [&](const StepNumbers& left) {
             return kafka_.validate_batch(changes_of(left));
@@ -157,14 +167,11 @@ class DeclarationPass {
     }
 
     Outcomes send(const StepNumbers& numbers) {
-        bool spends = false;
-        for (const auto number : numbers) {
-            for (const auto& mark : steps_.all()[number].spends) {
-                record_.consents.erase(mark);
-                spends = true;
-            }
+        const auto& spends = steps_.all()[numbers.front()].spends;
+        for (const auto& mark : spends) {
+            record_.consents.erase(mark);
         }
-        const auto saved = spends ? save() : Result<void>();
+        const auto saved = spends.empty() ? Result<void>() : save();
         return saved ? kafka_.send_batch(changes_of(numbers)) : Outcomes(numbers.size(), saved);
     }
 

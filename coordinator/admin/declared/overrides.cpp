@@ -228,7 +228,7 @@ Outcomes Overrides::commit_each(std::size_t count, const std::function<void(std:
     }
     auto sent = send();
     const auto is_refused = [](const Result<void>& one) {
-        const auto kind = one ? ErrorKind::internal : one.error().kind;
+        const auto kind = one || one.error().is_partial ? ErrorKind::internal : one.error().kind;
         return kind == ErrorKind::refused || kind == ErrorKind::invalid ||
                kind == ErrorKind::not_found;
     };

@@ -102,11 +102,20 @@ Outcomes TopicClient::ask_to_create(std::span<const Element> topics, Encode enco
     auto outcomes = to_vector(topics, [](const Element& one) {
         return check_partition_count(change_in(one).name, change_in(one).partitions);
     });
-    continue_batch(topics, outcomes, [&](std::span<const Element> left) {
-        return change(Deed::create,
-                      to_vector(left, [](const Element& one) { return change_in(one).name; }),
-                      topic_request(ApiKey::create_topics, encode(left),
-                                    kafka::decode_create_topics, &kafka::CreatedTopic::name));
+    continue_batch(topics, outcomes, [&](std::span<const Element> left) -> Outcomes {
+        auto created = change(
+            Deed::create, to_vector(left, [](const Element& one) { return change_in(one).name; }),
+            topic_request(ApiKey::create_topics, encode(left), kafka::decode_create_topics,
+                          &kafka::CreatedTopic::name));
+        // KRaft refuses a whole request like this if num.partitions makes it too large.
+        if (left.size() > 1 && std::ranges::all_of(created, [](const auto& one) {
+                return !one && one.error().code == "POLICY_VIOLATION";
+            })) {
+            created = ask_to_create(left.first(left.size() / 2), encode);
+            std::ranges::move(ask_to_create(left.subspan(left.size() / 2), encode),
+                              std::back_inserter(created));
+        }
+        return created;
     });
     return outcomes;
 }

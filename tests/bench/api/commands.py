@@ -17,7 +17,7 @@ COMMANDS = {
     "topic alter new-{n} --config segment.ms=9000000": "configs --alter --topic tool-{n} --add-config segment.ms=9000000",
     "topic delete new-{n} --yes": "topics --delete --topic tool-{n}",
     "acl list": "acls --list",
-    "acl allow --user new-{n} --operation read --topic topic-7": "acls --add --allow-principal User:tool-{n} --operation Read --topic topic-7",
+    "acl allow new-{n} read --topic topic-7 --yes": "acls --add --allow-principal User:tool-{n} --operation Read --topic topic-7",
     "quota list": "configs --describe --entity-type clients",
     "quota set --user new-{n} producer_byte_rate=9000000": "configs --alter --user tool-{n} --add-config producer_byte_rate=9000000",
     "user list": "configs --describe --entity-type users",
@@ -33,7 +33,7 @@ COMMANDS = {
     "doctor": "",
     "status": "",
     "health": "",
-    "top --once": "",
+    "top": "",
     "may-stop kafka-0": "",
     "plan roll": "",
     "events": "",
@@ -91,6 +91,7 @@ def measure(scale):
         wait_until_quiet()
         export = write_export(cluster, scale)
         rows["import new objects"] = (seconds_of(cluster.ballast, "import", export, "--yes"), objects)
+        print(rows)
         batched_admin(cluster, "groups", scale)
         wait_until_quiet()
         return rows | time_commands(cluster) | time_routes(cluster)

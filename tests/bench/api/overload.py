@@ -52,7 +52,7 @@ def run_clients(api, stop, counts):
 
 def roll_under_load(cluster, api):
     """Returns the seconds of each health request."""
-    cluster.ballast("roll")
+    cluster.ballast("roll", "--no-wait")
     stop, counts = multiprocessing.Event(), multiprocessing.Queue()
     clients = multiprocessing.Process(target=run_clients, args=(api, stop, counts))
     clients.start()

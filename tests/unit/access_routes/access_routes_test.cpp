@@ -50,6 +50,24 @@ std::string no_failures() {
     return out.take();
 }
 
+// Kafka repeats each entity that a request has changed.
+std::string changed_quotas(const char* type, const std::vector<std::string>& names) {
+    kafka::Writer out;
+    out.int32(0);
+    out.compact_array(names.size());
+    for (const auto& name : names) {
+        out.int16(0);
+        out.compact_nullable_string(std::nullopt);
+        out.compact_array(1);
+        out.compact_string(type);
+        out.compact_string(name);
+        out.no_tags();
+        out.no_tags();
+    }
+    out.no_tags();
+    return out.take();
+}
+
 // User:alice may read the topics whose names start with "pay", from any host.
 std::string one_acl_listing() {
     kafka::Writer out;
@@ -270,6 +288,7 @@ TEST_F(AccessRoutes, ListsQuotas) {
 }
 
 TEST_F(AccessRoutes, RecordsAQuotaChangeButNotADryRun) {
+    responses[kAlterQuotasKey] = changed_quotas("client-id", {"report"});
     const std::string change =
         R"("client":"report","ip":null,"quotas":{"producer_byte_rate":1024,"request_percentage":null}})";
     const auto changed = call("setQuotas", "{" + change);
@@ -284,6 +303,7 @@ TEST_F(AccessRoutes, RecordsAQuotaChangeButNotADryRun) {
 }
 
 TEST_F(AccessRoutes, TakesTheUserOfAQuotaAsAnAclNamesIt) {
+    responses[kAlterQuotasKey] = changed_quotas("user", {"alice", "CN=a,O=b", "*", "user:alice"});
     const auto set = [&](const char* user) {
         return call("setQuotas",
                     fmt::format(R"({{"user":"{}","quotas":{{"producer_byte_rate":1}}}})", user))

@@ -20,7 +20,8 @@ ApprovedChange new_topic(const std::string& name, int partitions) {
 }
 
 std::vector<std::size_t> batch_sizes(const std::vector<ApprovedChange>& changes) {
-    return to_vector(split_into_batches(changes), [](ChangeBatch batch) { return batch.size(); });
+    return to_vector(split_into_batches(changes, kMostBatchRecords),
+                     [](ChangeBatch batch) { return batch.size(); });
 }
 
 TEST(ChangeBatches, EndAtALimitAnotherKindARepeatedObjectOrADeletion) {
@@ -55,6 +56,28 @@ TEST_F(DeclaredObjects, ARefusedTopicLeavesTheRestOfItsBatch) {
     EXPECT_THAT(declare("topics: [{name: b}, {name: c, config: {retention.ms: x}}, {name: d}]"),
                 ElementsAre("created topic b", "created topic d"));
     EXPECT_THAT(report_.refused, ElementsAre(HasSubstr("topic c")));
+}
+
+TEST_F(DeclaredObjects, AKillCostsAtMostOneConsent) {
+    const auto topics = [](const std::string& entry) {
+        return fmt::format("topics: [{{name: b{0}}}, {{name: c{0}}}, {{name: d{0}}}]", entry);
+    };
+    declare(topics(""));
+    const auto files = kafka_.files;
+    const auto present = kafka_.topics;
+    for (int steps = 1; steps < 30; ++steps) {
+        kafka_.files = files;
+        kafka_.topics = present;
+        kafka_.steps_left = steps;
+        (void)kafka_.pass({.file = file(topics(", partitions: 2, confirm: {partitions: 2}"))});
+        kafka_.steps_left = -1;
+        pass();
+        EXPECT_LE(std::ranges::count_if(
+                      report_.refused,
+                      [](const std::string& line) { return line.contains("counts only once"); }),
+                  1)
+            << steps;
+    }
 }
 
 TEST_F(DeclaredObjects, OnlyTheRefusedChangesOfABatchLoseTheirOverrides) {

@@ -129,7 +129,7 @@ TEST(Guard, WarnsOfSettingsThatOnlyAffectNewRecords) {
 
 TEST(Guard, KeepsTheAclsOfAResourceInOneRequest) {
     AclChange change;
-    for (const auto& [topic, count] : {std::pair{"first", 1U}, {"second", 1U}, {"third", 2U}}) {
+    for (const auto& [topic, count] : {std::pair{"first", 1U}, {"second", 2U}, {"third", 3U}}) {
         for (int user = 0; user < 4'000; ++user) {
             change.added.push_back(sim::read_acl(std::to_string(user), topic));
         }
