@@ -57,6 +57,7 @@ struct Server::State {
         std::string address;
         std::shared_ptr<Stream> stream;
         std::shared_ptr<Activity> activity = std::make_shared<Activity>();
+        std::chrono::steady_clock::time_point began = std::chrono::steady_clock::now();
         net::cancellation_signal cancel;
     };
     std::list<Connection> connections;
@@ -113,22 +114,29 @@ struct Server::State {
             std::cmp_less(std::ranges::count_if(connections, has_place), options.connections)) {
             return true;
         }
-        const auto end_oldest = [&](auto may_leave) {
-            const auto found = std::ranges::find_if(connections, [&](const Connection& one) {
+        const auto find_oldest = [&](auto may_leave) {
+            return std::ranges::find_if(connections, [&](const Connection& one) {
                 return (peer_has_all ? is_of_peer(one) : has_place(one)) &&
                        may_leave(*one.activity);
             });
-            const bool is_found = found != connections.end();
-            if (is_found) {
-                end(*found);
-            }
-            return is_found;
         };
-        const auto long_ago = std::chrono::steady_clock::now() - options.idle_yields;
-        return end_oldest([](const Activity& one) { return !one.known; }) ||
-               end_oldest([&](const Activity& one) {
-                   return one.idle_since && *one.idle_since < long_ago;
-               });
+        const auto now = std::chrono::steady_clock::now();
+        auto leaves = find_oldest([](const Activity& one) { return !one.known; });
+        if (leaves != connections.end() && now - leaves->began < options.newcomer) {
+            make_room_to_refuse();
+            leaves->activity->is_turned_away = true;
+            return true;
+        }
+        if (leaves == connections.end()) {
+            leaves = find_oldest([&](const Activity& one) {
+                return one.idle_since && now - *one.idle_since > options.idle_yields;
+            });
+        }
+        const bool is_found = leaves != connections.end();
+        if (is_found) {
+            end(*leaves);
+        }
+        return is_found;
     }
 
     // The oldest goes, but one that waits for the response of a vital route goes last.

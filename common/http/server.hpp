@@ -37,6 +37,9 @@ struct ServerOptions {
     std::chrono::milliseconds idle{60000};    // between two requests
     std::chrono::milliseconds stop{5000};     // for handlers that run when the server stops
     std::chrono::milliseconds idle_yields = idle;
+    // An unauthenticated connection that is younger is turned away instead of closed, because its
+    // first request may not have been read yet.
+    std::chrono::milliseconds newcomer{0};
 };
 
 // Owned by the part that serves; used on its executor's thread only. Destruction stops it at

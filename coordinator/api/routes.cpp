@@ -469,6 +469,7 @@ http::ServerOptions api_server_options() {
     options.turned_away = 256;
     options.held_bytes = std::size_t{32} << 20U;
     options.idle_yields = std::chrono::seconds{2};
+    options.newcomer = std::chrono::seconds{5};
     return options;
 }
 

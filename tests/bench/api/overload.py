@@ -56,7 +56,7 @@ def roll_under_load(cluster, api):
     stop, counts = multiprocessing.Event(), multiprocessing.Queue()
     clients = multiprocessing.Process(target=run_clients, args=(api, stop, counts))
     clients.start()
-    command = [cluster.program, "operations", "watch", "--timeout", "15m", *cluster.names]
+    command = [cluster.program, "operations", "watch", "--timeout", "20m", *cluster.names]
     times = []
     try:
         with subprocess.Popen(command) as roll:

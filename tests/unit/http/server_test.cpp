@@ -281,6 +281,15 @@ TEST_F(Server, AnIdleConnectionMakesRoomAndABusyOneDoesNot) {
     EXPECT_EQ(get(*server, "/ok").value().status, 503);
 }
 
+TEST_F(Server, ANewcomerThatLosesItsPlaceStillGetsAResponse) {
+    const auto server = start({.connections = 1, .newcomer = kLong});
+    auto late = connect(*server);
+    run_until([&] { return server->connections() == 1; });
+    auto viewer = connect_and_ask(*server, kViewer);
+    EXPECT_THAT(talk(late, "GET /vital HTTP/1.1\r\nHost: h\r\n\r\n"), StartsWith("HTTP/1.1 200 "));
+    EXPECT_FALSE(is_closed(viewer));
+}
+
 TEST_F(Server, SlowReadersHoldOnlyLimitedMemory) {
     const auto server = start({.held_bytes = 1});
     const std::string request =
