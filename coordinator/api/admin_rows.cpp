@@ -33,7 +33,7 @@ std::string event_of(const AdminRoute& route, const http::Request& request,
 }
 
 bool is_large(const http::Request& request) {
-    return request.body.size() > (std::size_t{256} << 10U);
+    return request.body.size() > (std::size_t{64} << 10U);
 }
 
 Error client_hung_up() {

@@ -1,4 +1,4 @@
 ballast_library(import IO
-  SOURCES broker_import.cpp declaration_import.cpp listener_import.cpp properties_file.cpp
+  SOURCES export_file.cpp broker_import.cpp declaration_import.cpp listener_import.cpp properties_file.cpp
     strimzi_values.cpp taken_fields.cpp
   DEPS ballast_admin)

@@ -82,6 +82,10 @@ Result<AdminAnswer> import_or_plan(const AdminCluster& cluster, const AdminReque
     TRY_VOID(body.only({"inventory", "prune", "accept_loss", "accept_effects"}));
     TRY_VOID(body.object("inventory"));
     TRY(auto wanted, coordinator::inventory_from_json(request.body["inventory"]));
+    const auto host_warning = coordinator::null_host_warning(request.body["inventory"]);
+    // The tree can take 100 MiB, and call_route() does not read it again.
+    // NOLINTNEXTLINE(cppcoreguidelines-pro-type-const-cast)
+    const_cast<Json::Value&>(request.body).removeMember("inventory");
     TRY(const bool prune, body.boolean_or("prune", false));
     TRY(auto present, read_cluster_inventory(cluster));
     TRY(const auto elr, ask_any_broker<coordinator::ElrState>(
@@ -112,9 +116,8 @@ Result<AdminAnswer> import_or_plan(const AdminCluster& cluster, const AdminReque
     answer.body["summary"] = text_array(describe_import(changes, plans));
     answer.body["losses"] = text_array(losses);
     answer.body["warnings"] = answer.body["postponed"] = text_array(changes.postponed);
-    if (const auto warning = coordinator::null_host_warning(request.body["inventory"]);
-        !warning.empty()) {
-        answer.body["warnings"].append(warning);
+    if (!host_warning.empty()) {
+        answer.body["warnings"].append(host_warning);
     }
     add_effects(answer.body, effects);
     answer.body["has_changes"] = !changes.is_empty();

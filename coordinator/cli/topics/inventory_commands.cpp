@@ -14,8 +14,8 @@
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
-#include "coordinator/cli/topics/export_file.hpp"
 #include "coordinator/host/client/document_file.hpp"
+#include "coordinator/import/export_file.hpp"
 #include "coordinator/inventory/inventory_json.hpp"
 
 namespace ballast::cli {

@@ -13,10 +13,10 @@ BULK = {"import new objects": "import", "declare users": "users"}
 
 def main():
     parser = argparse.ArgumentParser()
-    parser.add_argument("--only", choices=["commands", "overload"])
+    parser.add_argument("--only", choices=["commands", "overload", "extremes"])
     only = parser.parse_args().only
     figures, values = {}, {}
-    if only != "overload":
+    if only in (None, "commands"):
         usual, large = commands.measure(1), commands.measure(10)
         print(f"\n  {'seconds':<36}{'usual':>8}{'other':>8}{'large':>8}{'other':>8}")
         for job in large:
@@ -25,8 +25,10 @@ def main():
         values = {name: large[job][0] / large[job][1] for job, name in BULK.items()}
         compared = [rows[job] for rows in (usual, large) for job in rows if job not in BULK and rows[job][1]]
         values["worst_command"] = max(own / other for own, other in compared)
-    if only != "commands":
+    if only in (None, "overload"):
         values |= overload.measure()
+    if only in (None, "extremes"):
+        values |= overload.measure_extremes()
     goals = json.loads(pathlib.Path(__file__).with_name("goals.json").read_text())
     goals = {name: goals[name] for name in values}
     report.write("api", figures, goals, values, report.judge(goals, values))

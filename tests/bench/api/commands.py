@@ -14,18 +14,26 @@ COMMANDS = {
     "topic list": "topics --list",
     "topic describe topic-7": "topics --describe --topic topic-7",
     "topic create new-{n}": "topics --create --topic tool-{n}",
-    "topic alter new-{n} --config segment.ms=9000000": "configs --alter --topic tool-{n} --add-config segment.ms=9000000",
+    "topic alter new-{n} --config segment.ms=9000000": (
+        "configs --alter --topic tool-{n} --add-config segment.ms=9000000"
+    ),
     "topic delete new-{n} --yes": "topics --delete --topic tool-{n}",
     "acl list": "acls --list",
-    "acl allow new-{n} read --topic topic-7 --yes": "acls --add --allow-principal User:tool-{n} --operation Read --topic topic-7",
+    "acl allow new-{n} read --topic topic-7 --yes": (
+        "acls --add --allow-principal User:tool-{n} --operation Read --topic topic-7"
+    ),
     "quota list": "configs --describe --entity-type clients",
-    "quota set --user new-{n} producer_byte_rate=9000000": "configs --alter --user tool-{n} --add-config producer_byte_rate=9000000",
+    "quota set --user new-{n} producer_byte_rate=9000000": (
+        "configs --alter --user tool-{n} --add-config producer_byte_rate=9000000"
+    ),
     "user list": "configs --describe --entity-type users",
     "user create new-{n}": "configs --alter --user tool-{n} --add-config SCRAM-SHA-512=[password=bench]",
     "user delete new-{n} --yes": "configs --alter --user tool-{n} --delete-config SCRAM-SHA-512",
     "group list": "consumer-groups --list --state",
     "group describe group-7": "consumer-groups --describe --group group-7",
-    "group reset group-7 --all-topics --to-earliest --yes": "consumer-groups --reset-offsets --group group-7 --all-topics --to-earliest --execute",
+    "group reset group-7 --all-topics --to-earliest --yes": (
+        "consumer-groups --reset-offsets --group group-7 --all-topics --to-earliest --execute"
+    ),
     "export": "topics --describe",
     "import {folder}/export.json --yes": "topics --describe",
     "diff {folder}/users.yaml": "",
@@ -73,7 +81,10 @@ def time_routes(cluster):
         needs_parameter = any(one.get("required") for one in route.get("parameters", []))
         is_json = "application/json" in route["responses"].get("200", {}).get("content", {})
         if method == "GET" and is_json and not needs_parameter and api.ask(method, path)[0] == 200:
-            rows[f"GET {path}"] = (statistics.median(seconds_of(api.ask, method, path) for _ in range(3)), None)
+            rows[f"GET {path}"] = (
+                statistics.median(seconds_of(api.ask, method, path) for _ in range(3)),
+                None,
+            )
     return rows
 
 
@@ -91,7 +102,7 @@ def measure(scale):
         wait_until_quiet()
         export = write_export(cluster, scale)
         rows["import new objects"] = (seconds_of(cluster.ballast, "import", export, "--yes"), objects)
-        print(rows)
+        print(f"at scale {scale}:", rows)
         batched_admin(cluster, "groups", scale)
         wait_until_quiet()
         return rows | time_commands(cluster) | time_routes(cluster)

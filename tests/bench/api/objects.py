@@ -40,7 +40,8 @@ def inventory(scale, replicas=1):
         "topics": {f"topic-{i}": {"partitions": 1, "replicas": replicas} for i in range(200 * scale)},
         "quotas": [{"user": f"user-{i}", "quotas": {"producer_byte_rate": 1e6}} for i in range(users)],
         "acls": [
-            rule | {"name": f"topic-{i // 5}", "principal": f"User:user-{i % users}"} for i in range(1000 * scale)
+            rule | {"name": f"topic-{i // 5}", "principal": f"User:user-{i % users}"}
+            for i in range(1000 * scale)
         ],
     }
 
@@ -75,7 +76,9 @@ class Api:
 
     def routes(self):
         paths = json.loads(self.ask("GET", "/openapi.json")[1])["paths"]
-        return [(method.upper(), path, one) for path, methods in paths.items() for method, one in methods.items()]
+        return [
+            (method.upper(), path, one) for path, methods in paths.items() for method, one in methods.items()
+        ]
 
 
 def coordinator_pid(cluster):

@@ -95,14 +95,13 @@ def send_extremes(api):
         if "requestBody" not in route:
             continue
         path = re.sub(r"\{\w+\}", "none", pattern)
-        status, refusal = api.ask(method, path, " " * (17 << 20))
-        if status != 413:
-            print(f"{method} {pattern} answers {status} before it reads a body")
-            continue
+        _, refusal = api.ask(method, path, " " * (17 << 20))
         for body in extreme_bodies(path, int(re.search(rb"(\d+) bytes", refusal)[1])):
             with concurrent.futures.ThreadPoolExecutor(4) as pool:
                 answers = pool.map(api.ask, [method] * 4, itertools.repeat(path), itertools.repeat(body))
                 statuses.update(status for status, _ in answers)
+    if statuses[500]:
+        raise SystemExit(f"the coordinator failed: {statuses}")
     return statuses
 
 
@@ -121,6 +120,13 @@ def measure():
         time.sleep(60)
         values["memory_after"] = clusters.resident_mib(pid) / start
         print(f"{len(times)} health requests, the slowest {times[-1]:.2f} s; {start:.0f} MiB at the start")
-        print("the largest and densest requests:", dict(send_extremes(api)))
-        values["peak_of_extremes"] = peak_mib(pid)
         return values
+
+
+def measure_extremes():
+    with started(1) as cluster:
+        api, pid = Api(cluster), coordinator_pid(cluster)
+        resource.prlimit(pid, resource.RLIMIT_DATA, (MEMORY_LIMIT, MEMORY_LIMIT))
+        cluster.ballast("import", write_export(cluster, 10), "--yes")
+        print("the largest and densest requests:", dict(send_extremes(api)))
+        return {"peak_of_extremes": peak_mib(pid)}

@@ -3,7 +3,7 @@
 #include "common/base/collect.hpp"
 #include "common/base/json_values.hpp"
 #include "common/yaml/emit.hpp"
-#include "coordinator/cli/topics/export_file.hpp"
+#include "coordinator/import/export_file.hpp"
 #include "coordinator/inventory/inventory_json.hpp"
 #include "tests/unit/declarations/declared_objects.hpp"
 
@@ -108,7 +108,7 @@ TEST(ExportFile, ItsYamlMeansTheSameAsItsJson) {
                    {{{"client-id", std::nullopt}}, {{"producer_byte_rate", 1e9}}}},
         .acls = std::set{sim::read_acl("*", "*"), sim::read_acl("a: b", "12")}};
     const auto json = to_json_value(inventory);
-    const auto read = coordinator::inventory_from_json(cli::parse_export(yaml::emit(json)).value());
+    const auto read = coordinator::inventory_from_json(parse_export(yaml::emit(json)).value());
     ASSERT_TRUE(read) << read.error().message;
     EXPECT_EQ(to_json_value(*read), json);
 }

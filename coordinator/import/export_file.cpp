@@ -1,4 +1,4 @@
-#include "coordinator/cli/topics/export_file.hpp"
+#include "coordinator/import/export_file.hpp"
 
 #include <fmt/format.h>
 
@@ -7,7 +7,7 @@
 #include "common/base/text.hpp"
 #include "common/yaml/yaml.hpp"
 
-namespace ballast::cli {
+namespace ballast {
 namespace {
 
 // A plain scalar is a number or a Boolean if JSON would read it as one.
@@ -58,4 +58,4 @@ Result<Json::Value> parse_export(std::string_view text) {
     return json_of_yaml(*root);
 }
 
-}  // namespace ballast::cli
+}  // namespace ballast

@@ -7,9 +7,9 @@
 
 #include "common/base/result.hpp"
 
-namespace ballast::cli {
+namespace ballast {
 
 // Errors: invalid.
 Result<Json::Value> parse_export(std::string_view text);
 
-}  // namespace ballast::cli
+}  // namespace ballast
