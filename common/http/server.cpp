@@ -11,6 +11,7 @@
 #include <list>
 #include <utility>
 
+#include "common/base/clock.hpp"
 #include "common/http/connection.hpp"
 #include "common/http/stream.hpp"
 #include "common/net/address.hpp"
@@ -57,7 +58,7 @@ struct Server::State {
         std::string address;
         std::shared_ptr<Stream> stream;
         std::shared_ptr<Activity> activity = std::make_shared<Activity>();
-        std::chrono::steady_clock::time_point began = std::chrono::steady_clock::now();
+        std::chrono::steady_clock::time_point began = SystemClock().steady();
         net::cancellation_signal cancel;
     };
     std::list<Connection> connections;
@@ -120,7 +121,7 @@ struct Server::State {
                        may_leave(*one.activity);
             });
         };
-        const auto now = std::chrono::steady_clock::now();
+        const auto now = SystemClock().steady();
         auto leaves = find_oldest([](const Activity& one) { return !one.known; });
         if (leaves != connections.end() && now - leaves->began < options.newcomer) {
             make_room_to_refuse();

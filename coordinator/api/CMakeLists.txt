@@ -9,7 +9,7 @@ ballast_library(coordinator_api IO
     log_routes.cpp staged_routes.cpp route_guards.cpp usage_routes.cpp node_routes.cpp client_load_routes.cpp
     may_stop_route.cpp maintenance_routes.cpp
   DEPS ballast_coordinator_operation_runner ballast_coordinator_plan ballast_coordinator_web
-    ballast_admin ballast_coordinator_answers ballast_coordinator_audit ballast_coordinator_gate ballast_coordinator_usage
+    ballast_admin ballast_coordinator_answers ballast_coordinator_gate ballast_coordinator_usage
     ballast_http prometheus-cpp::core)
 file(GLOB schemas CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} schemas/*.json)
 ballast_embed(ballast_coordinator_api kSchemas "${schemas}" ballast::coordinator::embedded)

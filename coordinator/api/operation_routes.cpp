@@ -23,7 +23,6 @@
 #include "coordinator/api/rebalance_routes.hpp"
 #include "coordinator/api/revision_routes.hpp"
 #include "coordinator/api/staged_routes.hpp"
-#include "coordinator/doctor/audit.hpp"
 #include "coordinator/operations/journal/moved_journal.hpp"
 #include "coordinator/reconcile/member_goals.hpp"
 #include "coordinator/store/kept_inventories.hpp"
@@ -209,9 +208,10 @@ net::awaitable<Result<void>> check_upgrade_again(ApiParts& parts, std::string id
         co_return Result<void>();
     }
     CO_TRY(const auto check, co_await parts.check_upgrade(operation->work.options));
-    const auto rules = upgrade_rules();
+
     for (const auto& blocker : check.blockers) {
-        if (std::ranges::count(rules, blocker.code, &AuditRule::code) > 0) {
+        if (!blocker.unknown && blocker.code != "NOTHING_TO_DO" &&
+            blocker.code != "CLIENT_ERRORS") {
             co_return fail(ErrorKind::refused, blocker.message, blocker.code);
         }
     }

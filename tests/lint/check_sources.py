@@ -52,9 +52,10 @@ CALLS = [
     (r".*\.[ch]pp$", r"\brandom_device\b|\bs?rand\(", None, "randomness comes in through common/bytes"),
     (r"(common|agent|coordinator)/.*\.[ch]pp$", r"(?<![\w.>:])(std)?(::)?(system|popen)\(", None, "no shell"),
     (r"(common|agent|coordinator)/",
-     r"(?<!^std::string )\bencode_((create|delete|set)_(topics|partitions|acls|groups|scram_user|records)|offset_(commit|delete)"
+     r"(?<!^std::string )\bencode_((create|delete|set)_(topics|partitions(_of)?|acls|groups|scram_users?|records)|offset_(commit|delete)"
      r"|(incremental_)?alter_(?!replica_log_dirs)\w+)\b",
-     r"^(coordinator/guard/requests|common/kafka/own_changes)\.cpp$", "a change to Kafka needs an approval: see coordinator/guard"),
+     r"^(coordinator/guard/requests|common/kafka/(own_changes|client_quotas|create_partitions|scram_users))\.cpp$",
+     "a change to Kafka needs an approval: see coordinator/guard"),
     (r"(common|agent|coordinator)/", r"[.>]create_topic\(|\brd_kafka_(Create|Delete|Alter|IncrementalAlter)[A-Z]",
      r"^common/kafka/topic_admin\.cpp$", "only tests may change Kafka through librdkafka"),
     (r"(coordinator|common/agent_api)/",
@@ -69,7 +70,7 @@ CALLS = [
       for purpose, files in [
           ("throttle", "coordinator/agents/replica_moves"),
           ("cordon", "coordinator/reconcile/actions/cordon_actions"),
-          ("canary", "agent/canary/canary_topic|coordinator/(platform/attached/direct_canary|admin/topics/topic_client)"),
+          ("canary", "agent/canary/canary_topic|coordinator/(platform/attached/direct_canary|admin/topics/topic_requests)"),
           ("log_level", "coordinator/admin/support/broker_loggers"),
           ("certificate_reload", "agent/watch/listener_renewal"),
           ("journaled", "coordinator/agents/(broker_settings|replica_moves)|agent/relay/quorum_settings"),
