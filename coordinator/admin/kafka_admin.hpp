@@ -31,6 +31,7 @@ class KafkaAdmin {
     // Fails if the effective settings cannot be read.
     virtual Result<TopicDescription> describe(const std::string& topic) = 0;
     // Announces that describe() will be called for some of these topics, in this order.
+    // NOLINTNEXTLINE(performance-unnecessary-value-param): an override keeps the list.
     virtual void will_describe(std::vector<std::string> /*topics*/) {}
     // `logins` are those of the inventory.
     virtual Result<UserState> read_user(const document::DeclaredUser& user,

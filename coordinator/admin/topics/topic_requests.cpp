@@ -25,6 +25,7 @@ const Change& change_in(const guard::Approved<Change>& approval) {
 }
 
 template <class Decode, class Name>
+// NOLINTNEXTLINE(performance-unnecessary-value-param): `name_of` is mostly a member pointer.
 auto topic_request(ApiKey key, std::string body, Decode decode, Name name_of) {
     using Verdicts = std::map<std::string, KafkaVerdict>;
     // ask_each() waits for it. NOLINTNEXTLINE(cppcoreguidelines-avoid-capturing-lambda-coroutines)
