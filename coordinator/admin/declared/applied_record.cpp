@@ -181,7 +181,7 @@ Result<AppliedRecord> parse_applied_record(std::string_view text) {
     const JsonView view(root);
     TRY_VOID(view.object("objects"));
     TRY(const auto deleted, view.strings("deleted"));
-    TRY(auto objects, coordinator::parse_inventory(to_json(root["objects"])));
+    TRY(auto objects, coordinator::inventory_from_json(root["objects"]));
     AppliedRecord record{.objects = std::move(objects),
                          .deleted = {deleted.begin(), deleted.end()}};
     TRY_VOID(read_history(root, record));
