@@ -136,7 +136,7 @@ class Check(unittest.TestCase):
                   if not is_of_other_quorum(panel[0])]
         self.assertGreater(len(panels), 50)
         # Only an attached cluster has these. existing_test.dynamic_quorum queries their panels.
-        attached = ("ballast_broker_leaders", "ballast_broker_replicas", "ballast_broker_disk_free_ratio")
+        attached = ("ballast_broker_leaders", "ballast_broker_replicas")
         panels = [panel for panel in panels if not panel[1].startswith(attached)]
         self.eventually([], lambda: [panel for panel in panels
                                      if panel[0] not in EMPTY and not self.prometheus.has_data(panel[1])])
