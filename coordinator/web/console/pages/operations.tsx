@@ -17,10 +17,10 @@ import {
 } from "../parts/layout";
 import { link } from "../parts/route";
 import { Table } from "../parts/table";
+import { rollBack } from "../plans/configuration";
 import { rebalance } from "../plans/rebalance";
 import { roll, steer } from "../plans/restart";
 import { stagedChanges } from "../plans/staged";
-import { rollBack } from "./configuration";
 
 const TITLES: Record<OperationKind, string> = {
   roll: "Rolling restart",
