@@ -812,6 +812,7 @@ metadata:
 spec:
   groups:
   - kafka
+  - attached
   - findings
   - controllers
   - zookeeper
