@@ -1,35 +1,41 @@
 import type { ClusterEvents } from "api";
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { messageOf, type Query, type Resource, url, useResource } from "../parts/api";
-import { type Content, Loaded, Notes, Section, time, toned, withCode } from "../parts/layout";
-import { type Column, Table } from "../parts/table";
+import { url, useResource } from "../parts/api";
+import { type Entry, FIRST_ENTRIES, KEPT_ENTRIES, useEntries } from "../parts/entries";
+import { type Content, count, Loaded, Notes, Section, time, toned, withCode } from "../parts/layout";
+import { LongText, literal, marked } from "../parts/marked";
+import { currentRoute, setQuery } from "../parts/route";
+import { type Column, Search, Table } from "../parts/table";
 
-type Entry = {
-  ts: string;
-  level: string;
-  message: string;
-  node?: string;
-  state?: string;
-  code?: string;
-  by?: string;
-  stack?: string;
-};
-
-const KEPT_ENTRIES = 1000;
+const TYPING_MS = 300;
+// An agent takes an expression of at most 1,024 bytes.
+const LONGEST_SEARCH = 300;
 
 const levelOf = ({ level }: Entry): Content =>
   /WARN|ERROR|FATAL/.test(level) ? toned(level === "WARN" ? "warn" : "bad", level) : level;
-// The coordinator's own events name the caller in their text.
-const callerOf = ({ by, message }: Entry): string | undefined =>
-  by || (/\(by (\S+)\)$/.exec(message) ?? /^\S+: (?:requested|\w+:) by ([^\s:]+)/.exec(message))?.[1];
+
+// The coordinator names its caller in the text, also when it passes a command on with the operator's certificate.
+// A change of state names only that certificate, so the command before it says who asked.
+function callerOf({ kind, by, message }: Entry): string | undefined {
+  if (kind === "transition" && by === "operator") return undefined;
+  const named = (/\(by (\S+)\)$/.exec(message) ?? /^\S+: (?:requested|\w+:) by ([^\s:]+)/.exec(message))?.[1];
+  return by && by !== "operator" ? by : (named ?? by);
+}
+
+/** Every event of a node carries its state, but only a transition is about that state. */
+function eventOf({ kind, state, code, message }: Entry): Content {
+  if (kind === "command" && message === "claim") return "A new run of the coordinator has claimed this node.";
+  const subject = { transition: state, command: "Command", refusal: "Refused" }[kind ?? ""];
+  return withCode([...new Set([subject, code, message])].filter(Boolean).join(": "));
+}
 
 const STAMP: Column<Entry>[] = [
   ["Time", ({ ts }) => time(ts), "short"],
   ["Level", levelOf, "short"],
 ];
 const EVENT: Column<Entry>[] = [
-  ["Event", ({ state, code, message }) => withCode([state, code, message].filter(Boolean).join(": "))],
+  ["Event", eventOf],
   ["Requested by", callerOf, "short"],
 ];
 
@@ -40,6 +46,13 @@ export function Events(): VNode {
         {({ events, missing }) => (
           <>
             <Notes tone="warn" of={missing.map(({ node, reason }) => `The events of ${node} are missing: ${reason}`)} />
+            <Notes
+              tone="quiet"
+              of={[
+                events.length >= KEPT_ENTRIES &&
+                  `This list and its search cover the newest ${count(KEPT_ENTRIES)} events. A node's history and \`ballast events --grep\` also search older ones.`,
+              ]}
+            />
             <Table<Entry>
               rows={events.toReversed()}
               step={50}
@@ -52,57 +65,53 @@ export function Events(): VNode {
   );
 }
 
-/** Reads a response with one JSON object in each line, and reports the newest entries first. */
-async function readEntries(path: string, signal: AbortSignal, show: (entries: Entry[]) => void): Promise<void> {
-  const response = await fetch(path, { headers: { "X-Ballast": pageSecret() }, signal });
-  if (!response.ok || !response.body) throw new Error((await response.json()).error.message);
-  const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
-  let entries: Entry[] = [];
-  let rest = "";
-  for (let done = false; !done; ) {
-    const piece = await reader.read();
-    const lines = (rest + (piece.value ?? "")).split("\n");
-    rest = lines.pop() ?? "";
-    entries = [
-      ...lines
-        .filter(Boolean)
-        .map((line) => JSON.parse(line))
-        .map((entry) => ({ ...entry.fields, ...entry }))
-        .reverse(),
-      ...entries,
-    ].slice(0, KEPT_ENTRIES);
-    show(entries);
-    done = piece.done;
-  }
-}
+type EntriesProps = { path: string; level?: string; paused?: boolean; state?: string };
 
-/** Shows a node's events or log. It reads them again when the response has ended, unless it is paused. */
-export function Entries(props: { path: string; query?: Query; paused?: boolean }): VNode {
-  const [entries, setEntries] = useState<Resource<Entry[]>>({});
-  const path = url(props.path, { tail: 200, ...props.query });
-  useEffect(() => {
-    const stop = new AbortController();
-    const read = async (): Promise<void> => {
-      await readEntries(path, stop.signal, (data) => setEntries({ data })).catch((error) => {
-        if (!stop.signal.aborted) setEntries(({ data }) => ({ data, error: messageOf(error) }));
-      });
-      if (!stop.signal.aborted) setTimeout(read, 5000);
-    };
-    if (!props.paused) read();
-    return () => stop.abort();
-  }, [path, props.paused]);
-  const text: Column<Entry>[] = props.path.endsWith("/events")
-    ? EVENT
-    : [
-        [
-          "Message",
-          ({ message, stack }) => <div class="payload">{stack ? `${message}\n${stack}` : message}</div>,
-          "mono",
-        ],
-      ];
+function EntryTable({ path, level, paused = false, search }: EntriesProps & { search?: string }): VNode {
+  const isLog = path.endsWith("/logs");
+  const pattern = search ? new RegExp(literal(search), "i") : undefined;
+  const entries = useEntries(path, { level, grep: search && `(?i)${literal(search)}` }, isLog, paused);
+  const messageOf = ({ message, stack }: Entry): VNode => {
+    const text = stack ? `${message}\n${stack}` : message;
+    return <LongText identity={text}>{marked(text, pattern)}</LongText>;
+  };
   return (
     <Loaded from={entries}>
-      {(rows: Entry[]) => <Table rows={rows} empty="There are no entries." columns={[...STAMP, ...text]} />}
+      {(rows: Entry[]) => (
+        <>
+          <Table
+            rows={rows}
+            searchable={false}
+            empty={`There are no ${level ? "warnings or errors" : "entries"}${search ? " with this text" : ""}.`}
+            columns={[...STAMP, ...(isLog ? [["Message", messageOf, "mono"] satisfies Column<Entry>] : EVENT)]}
+          />
+          <Notes
+            tone="quiet"
+            of={[rows.length >= FIRST_ENTRIES && `These are the newest ${search ? "matches" : "entries"}.`]}
+          />
+        </>
+      )}
     </Loaded>
+  );
+}
+
+/** Shows a node's events or log, and reads them again when `state` changes. The node's agent does the search. */
+export function Entries(props: EntriesProps): VNode {
+  const typed = currentRoute().query.search;
+  const [search, setSearch] = useState(typed);
+  useEffect(() => {
+    const timer = setTimeout(() => setSearch(typed), TYPING_MS);
+    return () => clearTimeout(timer);
+  }, [typed]);
+  return (
+    <>
+      <Search
+        label="Search all entries for a text"
+        longest={LONGEST_SEARCH}
+        initial={typed}
+        set={(text) => setQuery({ search: text || undefined })}
+      />
+      <EntryTable key={JSON.stringify([props.level, props.state, search])} {...props} search={search} />
+    </>
   );
 }

@@ -61,6 +61,18 @@ function lateTransactionOf({ topic, partition, late_transaction }: GroupDescript
   return `A late transaction ${effect}. Run \`ballast topic producers ${topic}\` for the next step.`;
 }
 
+/** The lag of a member is that of the partitions that it reads. It is partial if the lag of one is not known. */
+function membersWithLag({ members, partitions, next }: GroupDescription) {
+  const lags = new Map<string, { lag: number | null; isPartial: boolean }>();
+  for (const { lag, members: readers } of partitions) {
+    for (const id of readers) {
+      const sum = lags.get(id) ?? { lag: null, isPartial: Boolean(next) };
+      lags.set(id, lag === null ? { ...sum, isPartial: true } : { ...sum, lag: (sum.lag ?? 0) + Math.max(lag, 0) });
+    }
+  }
+  return members.map((member) => ({ ...member, lag: null, isPartial: false, ...lags.get(member.id) }));
+}
+
 export function Group({ name }: { name: string }): VNode {
   const use = useResource<GroupUsages>(url("/v1/usage/groups", { name })).data?.items[0];
   const trend = use?.trend ?? [];
@@ -97,13 +109,20 @@ export function Group({ name }: { name: string }): VNode {
           </Section>
           <Section title="Members">
             <Table
-              rows={group.members}
+              rows={membersWithLag(group)}
+              sort="lag"
               empty="The group has no members."
               columns={[
-                ["Member", (one) => one.id],
+                ["Member", (one) => one.id, "text", "id"],
                 ["Client ID", (one) => one.client_id],
                 ["Host", (one) => one.host, "short"],
-                ["Partitions", (one) => count(one.partitions), "number"],
+                ["Partitions", (one) => count(one.partitions), "number", "partitions"],
+                [
+                  "Lag",
+                  ({ lag, isPartial }) => `${count(lag)}${lag !== null && isPartial ? "+" : ""}`,
+                  "number",
+                  "lag",
+                ],
               ]}
             />
           </Section>
@@ -117,13 +136,14 @@ export function Group({ name }: { name: string }): VNode {
             />
             <Table
               rows={group.partitions}
+              sort="lag"
               empty="The group has no offsets."
               columns={[
-                ["Topic", ({ topic }) => <a href={link("topics", { name: topic })}>{topic}</a>],
+                ["Topic", ({ topic }) => <a href={link("topics", { name: topic })}>{topic}</a>, "text", "topic"],
                 ["Partition", (row) => row.partition, "number"],
                 ["Offset", (row) => count(row.current_offset), "number"],
                 ["Log end", (row) => count(row.log_end_offset), "number"],
-                ["Lag", (row) => count(row.lag), "number"],
+                ["Lag", (row) => count(row.lag), "number", "lag"],
                 ["Member", (row) => (row.problem ? toned("warn", row.problem) : row.members.join(", "))],
               ]}
             />

@@ -4,6 +4,7 @@ import { useState } from "preact/hooks";
 import { Action } from "../parts/action";
 import { member, useEvent, useIsOperator, useResource } from "../parts/api";
 import { bytes, type Content, count, Facts, Loaded, Notes, percent, Section, toned } from "../parts/layout";
+import { NeedsOperator } from "../parts/rights";
 import { currentRoute, link } from "../parts/route";
 import { SettingTable } from "../parts/settings";
 import { Table } from "../parts/table";
@@ -20,7 +21,7 @@ function stateOf({ state, ready, silence, heard_seconds_ago }: Node): Content {
 const conditionOf = (node: Node): string =>
   [node.drained && "Drained", node.on_hold && "On hold", node.code].filter(Boolean).join(", ");
 
-const diskOf = ({ disk }: Node): string => percent(disk && 100 * (1 - disk.free_bytes / disk.total_bytes));
+const diskOf = ({ disk }: Node): number | null => (disk ? 100 * (1 - disk.free_bytes / disk.total_bytes) : null);
 
 export function NodeList(): VNode {
   return (
@@ -28,18 +29,23 @@ export function NodeList(): VNode {
       <Loaded from={useResource<Nodes>("/v1/nodes", 2)}>
         {({ nodes }) => (
           <Table
-            rows={nodes}
+            rows={nodes.map((node) => ({
+              ...node,
+              replicas: node.kafka?.partitions,
+              leaders: node.kafka?.leaders,
+              used: diskOf(node),
+            }))}
             step={50}
             columns={[
-              ["Node", ({ name }) => <a href={link("nodes", { name })}>{name}</a>, "short"],
+              ["Node", ({ name }) => <a href={link("nodes", { name })}>{name}</a>, "short", "name"],
               ["State", stateOf],
               ["Condition", conditionOf],
               ["Rack", (node) => node.rack],
               ["Version", (node) => node.version],
-              ["Replicas", (node) => count(node.kafka?.partitions), "number"],
-              ["Leaders", (node) => count(node.kafka?.leaders), "number"],
-              ["Disk used", diskOf, "number"],
-              ["Restarts", (node) => node.restarts, "number"],
+              ["Replicas", (node) => count(node.replicas), "number", "replicas"],
+              ["Leaders", (node) => count(node.leaders), "number", "leaders"],
+              ["Disk used", (node) => percent(node.used), "number", "used"],
+              ["Restarts", (node) => node.restarts, "number", "restarts"],
             ]}
           />
         )}
@@ -61,7 +67,7 @@ function Log({ path }: { path: string }): VNode {
           <input type="checkbox" onChange={() => setPaused(!paused)} /> Pause
         </label>
       </p>
-      <Entries path={path} query={{ follow: true, level: onlyWarnings ? "WARN" : undefined }} paused={paused} />
+      <Entries path={path} level={onlyWarnings ? "WARN" : undefined} paused={paused} />
     </>
   );
 }
@@ -78,9 +84,9 @@ function Summary({ node }: { node: Node }): VNode {
   useEvent("snapshot");
   const { name } = node;
   const isDown = node.state === "STOPPED" || node.state === "HELD";
-  const findings = latest.snapshot?.health.findings.filter(
-    ({ code, nodes }) => nodes.includes(name) && !(node.code && code === "NODE_NOT_READY"),
-  );
+  const findings = latest.snapshot?.health.findings.filter(({ nodes }) => nodes.includes(name)) ?? [];
+  // This finding repeats the node's own reason, and adds a crash that came before the start.
+  const notReady = findings.find(({ code }) => node.code && code === "NODE_NOT_READY");
   const actions = (
     <>
       {isDown ? (
@@ -115,48 +121,52 @@ function Summary({ node }: { node: Node }): VNode {
         tone="warn"
         of={[
           node.silence,
-          node.code && `${node.code}: ${node.reason}`,
+          node.code && `${node.code}: ${notReady?.message ?? node.reason}`,
           node.next_step && `Next step: ${node.next_step}`,
         ]}
       />
       <Notes
-        of={findings?.map(
-          ({ code, message, next_step }) => `${code}: ${message}${next_step && `\nNext step: ${next_step}`}`,
-        )}
+        of={findings
+          .filter((finding) => finding !== notReady)
+          .map(({ code, message, next_step }) => `${code}: ${message}${next_step && `\nNext step: ${next_step}`}`)}
       />
     </Section>
   );
 }
 
-export function NodePage({ name }: { name: string }): VNode {
-  const { tab = "History" } = currentRoute().query;
+const TABS = ["History", "Log", "Effective configuration"];
+
+function Tab({ tab, node }: { tab: string; node: Node }): VNode {
   const isOperator = useIsOperator();
-  const path = member("nodes", name);
+  const path = member("nodes", node.name);
+  if (tab === "History") return <Entries path={`${path}/events`} state={node.state} />;
+  if (!isOperator) return <NeedsOperator to={`read a node's ${tab.toLowerCase()}`} />;
+  if (tab === "Log") return <Log path={`${path}/logs`} />;
+  if (node.state === "SERVING" || node.silence) return <Settings path={`${path}/settings`} />;
+  return <Notes of={[`${node.name} is ${node.state}. Only a serving broker reports its effective configuration.`]} />;
+}
+
+export function NodePage({ name }: { name: string }): VNode {
+  const asked = currentRoute().query.tab;
   return (
     <Loaded from={useResource<Nodes>("/v1/nodes", 2)}>
       {({ nodes }) => {
         const node = nodes.find((one) => one.name === name);
         if (!node) return <Section title={`There is no node ${name}`} />;
-        const tabs: Record<string, VNode | false> = {
-          History: <Entries key={node.state} path={`${path}/events`} />,
-          Log: isOperator && <Log path={`${path}/logs`} />,
-          "Effective configuration": isOperator && node.role === "kafka" && <Settings path={`${path}/settings`} />,
-        };
+        const tabs = node.role === "kafka" ? TABS : TABS.slice(0, -1);
+        const tab = tabs.find((title) => title === asked) ?? tabs[0];
         return (
           <>
             <Summary node={node} />
             <section>
               <nav aria-label="Node">
-                {Object.keys(tabs).map(
-                  (title) =>
-                    tabs[title] && (
-                      <a key={title} href={link("nodes", { name, tab: title })} aria-current={title === tab}>
-                        {title}
-                      </a>
-                    ),
-                )}
+                {tabs.map((title) => (
+                  <a key={title} href={link("nodes", { name, tab: title })} aria-current={title === tab}>
+                    {title}
+                  </a>
+                ))}
               </nav>
-              {tabs[tab]}
+              <Tab tab={tab} node={node} />
             </section>
           </>
         );

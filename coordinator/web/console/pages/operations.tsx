@@ -4,6 +4,8 @@ import { Action } from "../parts/action";
 import { member, useResource } from "../parts/api";
 import {
   bytes,
+  type Content,
+  count,
   duration,
   Facts,
   Loaded,
@@ -59,6 +61,19 @@ const stateOf = ({ state, code }: { state: OperationState; code?: string }): VNo
 const operationLink = (name?: string): VNode | null =>
   name ? <a href={link("operations", { name })}>{name}</a> : null;
 
+/** The coordinator measures a reassignment only while it runs, so afterwards it knows no sizes. */
+function moveFacts({ kind, state, moves }: Operation): Record<string, Content> {
+  if (kind === "drain" || !moves?.partitions) return {};
+  const isCounted = state === "DONE" || moves.partitions_done > 0 || moves.bytes > 0;
+  return {
+    Partitions: isCounted
+      ? `${count(moves.partitions_done)} of ${count(moves.partitions)} moved`
+      : `${count(moves.partitions)} planned`,
+    "In later rounds": moves.later ? count(moves.later) : null,
+    Copied: moves.bytes > 0 && `${bytes(moves.bytes_done)} of ${bytes(moves.bytes)}`,
+  };
+}
+
 export function Progress({ operation }: { operation: Operation }): VNode {
   const { moves, ended } = operation;
   const isDrained = operation.code === "DRAINED" && !ended;
@@ -91,9 +106,9 @@ export function Progress({ operation }: { operation: Operation }): VNode {
             operation.kind === "drain"
               ? operation.options.nodes.join(", ")
               : operation.nodes_total > 0 && `${operation.nodes_done} of ${operation.nodes_total} done`,
-          Copied: operation.kind !== "drain" && moves && `${bytes(moves.bytes_done)} of ${bytes(moves.bytes)}`,
+          ...moveFacts(operation),
           Rate: moves?.rate ? rate(moves.rate) : null,
-          "Time left": operation.eta_seconds !== null && `about ${duration(operation.eta_seconds)}`,
+          "Time left": operation.eta_seconds ? `about ${duration(operation.eta_seconds)}` : null,
           "Partitions catching up": operation.partitions_catching_up || null,
           "Leaders to return": operation.leaders_to_return || null,
           "Longest canary stall": operation.longest_wait_ms > 0 && duration(operation.longest_wait_ms / 1000),
@@ -116,7 +131,7 @@ export function OperationPage({ name }: { name: string }): VNode {
       {(operation) => {
         const copied = (node: string): string | undefined => {
           const broker = operation.moves?.brokers?.find((one) => one.name === node);
-          return broker && `${bytes(broker.bytes_done)} of ${bytes(broker.bytes)} copied`;
+          return broker?.bytes ? `${bytes(broker.bytes_done)} of ${bytes(broker.bytes)} copied` : undefined;
         };
         return (
           <>

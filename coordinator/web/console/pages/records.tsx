@@ -4,7 +4,9 @@ import { useContext, useState } from "preact/hooks";
 import { Login } from "../parts/api";
 import { Fields, numberOf, valuesOf } from "../parts/form";
 import { bytes, count, Loaded, Notes, Section, time, toned } from "../parts/layout";
+import { literal, marked } from "../parts/marked";
 import { FORMATS, Payload } from "../parts/payload";
+import { MissingRight } from "../parts/rights";
 import { currentRoute, link, setQuery } from "../parts/route";
 import { FOLLOWED_RECORDS, mergeRanges, offsetsIn, useFollow, useScan } from "../parts/scan";
 import { Table } from "../parts/table";
@@ -15,8 +17,9 @@ const OUTCOMES = {
   pending: () => toned("warn", "pending when read"),
 };
 
-function RecordTable({ records, empty }: { records: TopicRecord[]; empty: string }): VNode {
+function RecordTable({ records, empty, search }: { records: TopicRecord[]; empty: string; search?: string }): VNode {
   const { keys, format } = currentRoute().query;
+  const pattern = search ? new RegExp(literal(search)) : undefined;
   return (
     <Table
       rows={records}
@@ -34,14 +37,14 @@ function RecordTable({ records, empty }: { records: TopicRecord[]; empty: string
           ),
           "short",
         ],
-        ["Key", (record) => <Payload field={record.key} format={keys} />, "mono"],
-        ["Value", (record) => <Payload field={record.value} format={format} />, "mono"],
+        ["Key", (record) => <Payload field={record.key} format={keys} search={search} />, "mono"],
+        ["Value", (record) => <Payload field={record.value} format={format} search={search} />, "mono"],
         [
           "Headers",
           ({ headers }) =>
             headers.map((header, index) => (
               <div key={index}>
-                <strong>{header.name}</strong> <Payload field={header.value} />
+                <strong>{marked(header.name, pattern)}</strong> <Payload field={header.value} search={search} />
               </div>
             )),
           "mono",
@@ -72,6 +75,9 @@ function Pages({ name, request }: { name: string; request: ScanRequest }): VNode
       : ["Newer", "Older"];
   const result = useScan(name, { ...request, ranges });
   const remaining = result.data?.ranges ?? [];
+  const hasMore = offsetsIn(remaining) > 0 || Boolean(request.text && result.data?.failed.length);
+  // The button stays while the next page loads, so that it keeps the focus.
+  const isTurning = trail.length > 0 && !result.data && !result.error;
   return (
     <>
       <p class="asking pager">
@@ -80,8 +86,8 @@ function Pages({ name, request }: { name: string; request: ScanRequest }): VNode
             {back}
           </button>
         )}
-        {(offsetsIn(remaining) > 0 || Boolean(request.text && result.data?.failed.length)) && (
-          <button type="button" onClick={() => setTrail([...trail, mergeRanges(ranges, remaining)])}>
+        {(hasMore || isTurning) && (
+          <button type="button" onClick={() => hasMore && setTrail([...trail, mergeRanges(ranges, remaining)])}>
             {onward}
           </button>
         )}
@@ -103,6 +109,7 @@ function Pages({ name, request }: { name: string; request: ScanRequest }): VNode
             />
             <RecordTable
               records={records}
+              search={request.text}
               empty={request.text ? "Nothing matches in the records that were read." : "There are no records here."}
             />
           </>
@@ -202,6 +209,7 @@ function RecordList({ name }: { name: string }): VNode {
 }
 
 export function TopicRecords({ name }: { name: string }): VNode {
+  const { role, read_records } = useContext(Login);
   return (
     <Section
       title={
@@ -210,18 +218,13 @@ export function TopicRecords({ name }: { name: string }): VNode {
         </>
       }
     >
-      {useContext(Login).read_records ? (
+      {read_records ? (
         <RecordList name={name} />
       ) : (
-        <>
-          <p>
-            Reading records needs a right of its own, which this login does not have. An operator can create such a
-            login:
-          </p>
-          <code class="command">
-            ballast token create NAME --role viewer --read-records | ballast dashboard --token-stdin
-          </code>
-        </>
+        <MissingRight
+          says="Reading records needs a right of its own, which this login does not have."
+          options={`--role ${role} --read-records`}
+        />
       )}
     </Section>
   );

@@ -113,16 +113,17 @@ export function Topic({ name }: { name: string }): VNode {
           </Section>
           <Section title="Partitions">
             <Table
-              rows={topic.partitions}
+              rows={topic.partitions.map((one) => ({ ...one, missing: one.replicas.length - one.isr.length }))}
+              sort={topic.partitions.some(({ isr, replicas }) => isr.length < replicas.length) ? "missing" : "id"}
               columns={[
-                ["Partition", ({ id }) => <a href={link("records", { name, partition: id })}>{id}</a>],
+                ["Partition", ({ id }) => <a href={link("records", { name, partition: id })}>{id}</a>, "text", "id"],
                 ["Leader", ({ leader }) => (leader < 0 ? toned("bad", "none") : `kafka-${leader}`)],
                 ["On brokers", ({ replicas }) => replicas.join(", ")],
-                ["ISR", inSync],
+                ["ISR", inSync, "number", "missing"],
                 ["Min ISR", ({ min_isr }) => count(min_isr), "number"],
                 ["Start offset", (one) => count(one.log_start_offset), "number"],
-                ["End offset", (one) => count(one.log_end_offset), "number"],
-                ["Size", (one) => bytes(one.bytes), "number"],
+                ["End offset", (one) => count(one.log_end_offset), "number", "log_end_offset"],
+                ["Size", (one) => bytes(one.bytes), "number", "bytes"],
               ]}
             />
           </Section>

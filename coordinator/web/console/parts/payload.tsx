@@ -1,6 +1,7 @@
 import type { RecordBytes } from "api";
 import type { VNode } from "preact";
 import { bytes } from "./layout";
+import { LongText, literal, marked } from "./marked";
 
 export const FORMATS = ["auto", "text", "JSON", "hex"];
 
@@ -30,20 +31,31 @@ function isText(raw: Uint8Array, isCut: boolean): boolean {
   }
 }
 
-export function Payload({ field, format = "auto" }: { field: RecordBytes; format?: string }): VNode {
+const hexOf = (raw: Uint8Array): string => Array.from(raw, (byte) => byte.toString(16).padStart(2, "0")).join(" ");
+
+/** Matches the search text as it appears in this format. Indentation changes the white space in JSON. */
+function patternOf(search: string, format: string): RegExp {
+  if (format === "hex") return new RegExp(hexOf(new TextEncoder().encode(search)));
+  const characters = format === "JSON" ? [...search.replace(/\s/g, "")] : [];
+  return new RegExp(characters.length ? characters.map(literal).join("\\s*") : literal(search));
+}
+
+export function Payload(props: { field: RecordBytes; format?: string; search?: string }): VNode {
+  const { field, format = "auto", search } = props;
   if (!field) return <em class="quiet">null</em>;
   const raw = Uint8Array.from(atob(field.base64), (character) => character.charCodeAt(0));
   const isCut = field.size > raw.length;
   const isBinary = format === "auto" && !isText(raw, isCut);
-  const text =
-    format === "hex" || isBinary
-      ? Array.from(raw, (byte) => byte.toString(16).padStart(2, "0")).join(" ")
-      : new TextDecoder().decode(raw);
+  const shownAs = isBinary ? "hex" : format;
+  const decoded = shownAs === "hex" ? hexOf(raw) : new TextDecoder().decode(raw);
+  const text = shownAs === "JSON" ? indented(decoded) : decoded;
+  const pattern = search ? patternOf(search, shownAs) : undefined;
   return (
-    <div class="payload">
+    <LongText identity={text}>
       {isCut && (
         <p class="warn">
           These are the first {bytes(raw.length)} of {bytes(field.size)}.
+          {pattern && !pattern.test(text) && " The match may be in the rest."}
         </p>
       )}
       {isBinary && (
@@ -51,7 +63,7 @@ export function Payload({ field, format = "auto" }: { field: RecordBytes; format
           <span class="tag">binary</span>{" "}
         </>
       )}
-      {format === "JSON" ? indented(text) : text}
-    </div>
+      {marked(text, pattern)}
+    </LongText>
   );
 }

@@ -68,5 +68,5 @@ export function useFollow(topic: string, partition: number | undefined, isPaused
       clearTimeout(timer);
     };
   }, [topic, partition, isPaused, state]);
-  return state.error ? { error: state.error } : state;
+  return state;
 }

@@ -1,10 +1,10 @@
-import type { VNode } from "preact";
-import { useState } from "preact/hooks";
+import { isValidElement, toChildArray, type VNode } from "preact";
+import { useEffect, useState } from "preact/hooks";
 import { type Query, url, useResource } from "./api";
 import { type Content, count, Loaded, withCode } from "./layout";
 import { currentRoute, setQuery } from "./route";
 
-/** A column has a title, its cell, a style, and the API's key if the list can be sorted by it. */
+/** A column has a title, its cell, a style, and the key of the row or of the API by which it sorts. */
 export type Column<Row> = [
   title: string,
   cell: (row: Row) => Content,
@@ -14,7 +14,15 @@ export type Column<Row> = [
 
 const PAGE_ROWS = 50;
 
-function Rows<Row>({ rows, columns, sort }: { rows: Row[]; columns: Column<Row>[]; sort?: string }): VNode {
+const lastPage = (total: number, step: number): number => Math.max(0, Math.ceil(total / step) - 1) * step;
+
+function Rows<Row>(props: {
+  rows: Row[];
+  columns: Column<Row>[];
+  sort?: string;
+  setSort: (key: string) => void;
+}): VNode {
+  const { rows, columns, sort, setSort } = props;
   return (
     <table class="list">
       <thead>
@@ -24,14 +32,14 @@ function Rows<Row>({ rows, columns, sort }: { rows: Row[]; columns: Column<Row>[
               key={title}
               scope="col"
               class={style}
-              aria-sort={key && key === sort ? (key === "name" ? "ascending" : "descending") : undefined}
+              aria-sort={key && key === sort ? (style === "number" ? "descending" : "ascending") : undefined}
             >
               {key ? (
-                <button type="button" onClick={() => setQuery({ sort: key, offset: undefined })}>
+                <button type="button" onClick={() => setSort(key)}>
                   {title}
                 </button>
               ) : (
-                title
+                title || <span class="spoken">Action</span>
               )}
             </th>
           ))}
@@ -80,37 +88,76 @@ function Pager({
   );
 }
 
-function Search({ initial, set }: { initial?: string; set: (text: string) => void }): VNode {
+export function Search(props: {
+  label?: string;
+  longest?: number;
+  initial?: string;
+  set: (text: string) => void;
+}): VNode {
+  const { label = "Search", longest, initial, set } = props;
   return (
     <input
       type="search"
-      aria-label="Search"
-      placeholder="Search"
+      aria-label={label}
+      placeholder={label}
+      maxLength={longest}
       defaultValue={initial}
       onInput={(event) => set(event.currentTarget.value)}
     />
   );
 }
 
-/** The browser searches and pages these rows. */
+const textOf = (content: Content): string =>
+  toChildArray(content)
+    .map((child) => (isValidElement(child) ? textOf(child.props.children) : child))
+    .join("");
+
+/** A search finds what the cells show, and also the row's own values, such as a number without its commas. */
+const searchedText = <Row extends object>(row: Row, columns: Column<Row>[]): string =>
+  [...columns.map(([, cell]) => textOf(cell(row))), ...Object.values(row).filter((value) => typeof value !== "object")]
+    .join(" ")
+    .toLowerCase();
+
+const byName = new Intl.Collator("en", { numeric: true }).compare;
+
+/** A column of numbers has its largest value first, and its unknown values last. */
+function sorted<Row>(rows: Row[], columns: Column<Row>[], sort?: string): Row[] {
+  if (!sort) return rows;
+  const isNumber = columns.some(([, , style, key]) => key === sort && style === "number");
+  const of = (row: Row): unknown => row[sort as keyof Row] ?? Number.MIN_SAFE_INTEGER;
+  return rows.toSorted((a, b) => (isNumber ? Number(of(b)) - Number(of(a)) : byName(String(of(a)), String(of(b)))));
+}
+
+/** The browser searches, sorts and pages these rows. */
 export function Table<Row extends object>(props: {
   rows: Row[];
   columns: Column<Row>[];
   empty?: string;
   step?: number;
+  sort?: string;
+  searchable?: boolean;
 }): VNode {
-  const { rows, step = 20 } = props;
-  const [{ search, offset }, setView] = useState({ search: "", offset: 0 });
-  const found = search ? rows.filter((row) => Object.values(row).join(" ").toLowerCase().includes(search)) : rows;
+  const { rows, columns, step = 20, searchable = true } = props;
+  const [view, setView] = useState({ search: "", sort: props.sort, offset: 0 });
+  const { search, sort } = view;
+  const found = search ? rows.filter((row) => searchedText(row, columns).includes(search)) : rows;
+  const offset = Math.min(view.offset, lastPage(found.length, step));
   return (
     <>
-      {(rows.length > step || search) && <Search set={(text) => setView({ search: text.toLowerCase(), offset: 0 })} />}
+      {searchable && (rows.length > step || search) && (
+        <Search set={(text) => setView({ search: text.trim().toLowerCase(), sort, offset: 0 })} />
+      )}
       {found.length ? (
-        <Rows rows={found.slice(offset, offset + step)} columns={props.columns} />
+        <Rows
+          rows={sorted(found, columns, sort).slice(offset, offset + step)}
+          columns={columns}
+          sort={sort}
+          setSort={(key) => setView({ search, sort: key, offset: 0 })}
+        />
       ) : (
         <p class="quiet">{search ? "Nothing matches." : withCode(props.empty ?? "")}</p>
       )}
-      <Pager offset={offset} total={found.length} step={step} go={(next) => setView({ search, offset: next })} />
+      <Pager offset={offset} total={found.length} step={step} go={(next) => setView({ search, sort, offset: next })} />
     </>
   );
 }
@@ -132,19 +179,32 @@ export function RemoteTable<Row extends { name: string }>(props: {
 }): VNode {
   const { search, sort = props.sort, offset } = currentRoute().query;
   const page = useResource<{ items: Row[]; total: number; age_seconds?: number | null }>(
-    url(props.path, { ...props.filter, search, sort, offset, limit: PAGE_ROWS }),
+    url(props.path, { ...props.filter, search: search?.trim() || undefined, sort, offset, limit: PAGE_ROWS }),
     3,
   );
   const measured = Date.now() - 1000 * ((page.data?.age_seconds ?? 0) + 5);
   const exists = ({ name }: Row): boolean => (deletions.get(`${props.path} ${name}`) ?? 0) < measured;
+  const { items = [], total: listed = 0 } = page.data ?? {};
+  const rows = items.filter(exists);
+  const total = listed - (items.length - rows.length);
+  const last = lastPage(total, PAGE_ROWS);
+  const isPastTheEnd = page.data !== undefined && Number(offset ?? 0) >= Math.max(total, 1);
+  useEffect(() => {
+    if (isPastTheEnd) setQuery({ offset: last || undefined });
+  }, [isPastTheEnd, last]);
   return (
     <>
       <Search initial={search} set={(text) => setQuery({ search: text || undefined, offset: undefined })} />
       <Loaded from={page}>
-        {({ items, total }) => (
+        {() => (
           <>
             {total ? (
-              <Rows rows={items.filter(exists)} columns={props.columns} sort={sort} />
+              <Rows
+                rows={rows}
+                columns={props.columns}
+                sort={sort}
+                setSort={(key) => setQuery({ sort: key, offset: undefined })}
+              />
             ) : (
               <p class="quiet">{search ? "Nothing matches." : props.empty}</p>
             )}

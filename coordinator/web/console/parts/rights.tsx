@@ -1,0 +1,18 @@
+import type { VNode } from "preact";
+import { useContext } from "preact/hooks";
+import { Login } from "./api";
+
+/** Says which right this login lacks, and how to get a login that has it. */
+export function MissingRight({ says, options }: { says: string; options: string }): VNode {
+  if (!useContext(Login).name) return <p class="quiet loading">Loading…</p>;
+  return (
+    <>
+      <p>{says} An operator can create such a login:</p>
+      <code class="command">ballast token create NAME {options} | ballast dashboard --token-stdin</code>
+    </>
+  );
+}
+
+export const NeedsOperator = ({ to }: { to: string }): VNode => (
+  <MissingRight says={`Only an operator may ${to}, and this login is a viewer's.`} options="--role operator" />
+);
