@@ -13,7 +13,9 @@ constexpr std::array<std::string_view, 6> kKinds{"transition", "action",  "refus
 constexpr std::size_t kLongestMessage = std::size_t{16} << 10U;
 
 LogLevel level_of(const NodeEvent& event) {
-    if (event.kind == EventKind::warning || event.kind == EventKind::refusal) {
+    const bool has_crashed =
+        event.kind == EventKind::transition && event.state == node_state::kBackoff;
+    if (event.kind == EventKind::warning || event.kind == EventKind::refusal || has_crashed) {
         return LogLevel::warn;
     }
     const bool stuck = event.state == node_state::kHeld || event.state == node_state::kFrozen;

@@ -24,9 +24,9 @@ struct NodeEvent {
     std::string by;  // who asked: the name of a certificate; empty: Ballast itself
 };
 
-// The fields kind, state, code and by, those that are not empty; a warning or refusal is a WARN,
-// the way into HELD or FROZEN an ERROR, all else INFO. What names a file may be any bytes: texts
-// are made valid UTF-8, and a message is cut at 16 KiB.
+// The fields kind, state, code and by, those that are not empty; a warning, a refusal or the way
+// into BACKOFF is a WARN, the way into HELD or FROZEN an ERROR, all else INFO. What names a file
+// may be any bytes: texts are made valid UTF-8, and a message is cut at 16 KiB.
 LogEntry to_entry(const NodeEvent& event);
 
 LogStoreOptions event_store(const std::filesystem::path& folder, const std::string& node);

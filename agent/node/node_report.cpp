@@ -52,9 +52,10 @@ NodeReport Node::report() const {
     const bool in_start = state_ == State::starting || state_ == State::recovering;
     if ((in_start || state_ == State::serving) && !health_.serving && !health_.reason.empty()) {
         report.code = health_.code;
-        report.reason = in_start && health_.code == "NOT_LISTENING"
-                            ? health_.reason + " yet, as usual during a start"
-                            : health_.reason;
+        const bool follows_crash = !exits_.empty() && !exits_.back().asked;
+        const auto* const yet = follows_crash ? " yet" : " yet, as usual during a start";
+        report.reason =
+            in_start && health_.code == "NOT_LISTENING" ? health_.reason + yet : health_.reason;
     } else if (report.code.empty() && journal_.hold) {
         const auto hold = hold_finding();
         report.code = hold.code;

@@ -46,6 +46,15 @@ const HarmRow* find_row(std::string_view code) {
     return nullptr;
 }
 
+std::string_view why_not_stopped(const NodeView& node) {
+    if (node.state == node_state::kFrozen) {
+        return "its JVM does not respond, so it cannot shut down gracefully";
+    }
+    return node.state == node_state::kDraining
+               ? "its JVM is already shutting down"
+               : "Ballast does not stop a JVM that is still starting, even if the start is slow";
+}
+
 }  // namespace
 
 std::vector<Blocker> node_blockers(const ClusterView& view, const NodeView& node,
@@ -65,11 +74,10 @@ std::vector<Blocker> node_blockers(const ClusterView& view, const NodeView& node
     } else if (!node.incarnation.empty() && node.state != node_state::kServing &&
                (node.state != node_state::kFrozen ||
                 find_symptom(node, agent_api::kDiskHung) == nullptr)) {
-        blockers.push_back({.code = "NODE_NOT_SERVING",
-                            .message = fmt::format("{} is {}; Ballast does not stop a JVM that is "
-                                                   "still starting, even if the start is slow",
-                                                   node.name, node.state),
-                            .node = node.name});
+        blockers.push_back(
+            {.code = "NODE_NOT_SERVING",
+             .message = fmt::format("{} is {}; {}", node.name, node.state, why_not_stopped(node)),
+             .node = node.name});
     } else if (!node.next_start_held.empty() && node.state == node_state::kServing &&
                !has_new_configuration) {
         blockers.push_back(

@@ -30,6 +30,8 @@ TEST(Event, LevelsFollowWhatItMeans) {
             .level;
     };
     EXPECT_EQ(level(EventKind::transition, "SERVING"), LogLevel::info);
+    EXPECT_EQ(level(EventKind::transition, "BACKOFF"), LogLevel::warn);
+    EXPECT_EQ(level(EventKind::command, "BACKOFF"), LogLevel::info);
     EXPECT_EQ(level(EventKind::transition, "HELD"), LogLevel::error);
     EXPECT_EQ(level(EventKind::transition, "FROZEN"), LogLevel::error);
     EXPECT_EQ(level(EventKind::warning, "SERVING"), LogLevel::warn);

@@ -247,6 +247,22 @@ TEST(MayStop, BothSidesMustAgree) {
     EXPECT_EQ(ask(view, {"kafka-1"}).answer, Answer::no);
 }
 
+TEST(MayStop, SaysThatANodeIsStartingOnlyIfItIs) {
+    const std::pair<const char*, const char*> rows[]{{"STARTING", "still starting"},
+                                                     {"RECOVERING", "still starting"},
+                                                     {"FROZEN", "cannot shut down gracefully"},
+                                                     {"DRAINING", "already shutting down"}};
+    for (const auto& [state, words] : rows) {
+        auto view = three();
+        test::node(view, "kafka-2").state = state;
+        test::node(view, "kafka-2").incarnation = "1:2:boot";
+        const auto blockers = ask(view, {"kafka-2"}).blockers;
+        const auto found = std::ranges::find(blockers, "NODE_NOT_SERVING", &Blocker::code);
+        ASSERT_NE(found, blockers.end()) << state;
+        EXPECT_THAT(found->message, HasSubstr(words));
+    }
+}
+
 TEST(MayStop, HeldNodesAndUnknownNamesAreRefused) {
     auto view = three();
     test::node(view, "kafka-0").on_hold = true;
