@@ -107,12 +107,21 @@ std::string Access::make_link(const http::Request& request) {
 std::optional<Login> Access::log_in(std::string_view link) {
     auto login = sessions_.open(link);
     if (login) {
-        login->cookie =
-            fmt::format("{}={}; Path=/; Max-Age={}; HttpOnly; SameSite=Strict{}", options_.cookie,
-                        login->cookie, std::chrono::seconds(Sessions::kSessionLife).count(),
-                        options_.tls ? "; Secure" : "");
+        login->cookie = set_cookie(login->cookie, Sessions::kSessionLife);
     }
     return login;
+}
+
+std::string Access::log_out(const HeaderMap& headers) {
+    if (is_session(headers)) {
+        sessions_.close(cookie_of(headers, options_.cookie).value_or(""));
+    }
+    return set_cookie("", std::chrono::seconds{0});
+}
+
+std::string Access::set_cookie(std::string_view value, std::chrono::seconds life) const {
+    return fmt::format("{}={}; Path=/; Max-Age={}; HttpOnly; SameSite=Strict{}", options_.cookie,
+                       value, life.count(), options_.tls ? "; Secure" : "");
 }
 
 bool Access::is_host_allowed(const HeaderMap& headers) const {

@@ -1,6 +1,7 @@
 // Who asks the coordinator's API: a bearer token, the session of a browser, or a certificate.
 #pragma once
 
+#include <chrono>
 #include <expected>
 #include <filesystem>
 #include <map>
@@ -51,6 +52,8 @@ class Access {
     std::string make_link(const http::Request& request);
     // Its cookie is the whole value of Set-Cookie; empty where the link is of no use (any more).
     std::optional<Login> log_in(std::string_view link);
+    // Ends the session of a request that identify() has accepted. Returns the value of Set-Cookie.
+    std::string log_out(const HeaderMap& headers);
     const std::string& cookie() const { return options_.cookie; }
 
   private:
@@ -58,6 +61,7 @@ class Access {
     AccessOptions options_;
     Sessions sessions_;
 
+    std::string set_cookie(std::string_view value, std::chrono::seconds life) const;
     bool is_host_allowed(const HeaderMap& headers) const;
     std::optional<Token> token_of(const HeaderMap& headers);
     std::optional<Grant> session_of(const HeaderMap& headers);

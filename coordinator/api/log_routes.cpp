@@ -102,7 +102,7 @@ boost::asio::awaitable<Result<void>> relay_log(ApiParts& parts, std::shared_ptr<
     if (!agent) {
         co_return std::unexpected(in_context(agent.error(), "the agent of " + node));
     }
-    // A follower has to authenticate again from time to time, so that revoking its token stops it.
+    // A follower has to connect again from time to time, so that its certificate is checked again.
     const auto end =
         flag(request, "follow") ? parts.clock.steady() + EventTimes().life : SteadyTime::max();
     const auto is_over = [&parts, end] { return parts.clock.steady() >= end; };

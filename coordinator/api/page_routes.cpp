@@ -53,6 +53,11 @@ net::awaitable<Response> log_in(ApiParts& parts, Request request) {
     co_return answer;
 }
 
+net::awaitable<Response> log_out(ApiParts& parts, Request request) {
+    co_return Response{.body = "{}\n",
+                       .headers = {{"Set-Cookie", parts.access.log_out(request.headers)}}};
+}
+
 }  // namespace
 
 std::vector<http::Route> make_page_routes(ApiParts& parts) {
@@ -71,6 +76,13 @@ std::vector<http::Route> make_page_routes(ApiParts& parts) {
          .least = http::Role::none,
          .handler = [&parts](Request request) { return log_in(parts, std::move(request)); },
          .body_limit = 0});
+    routes.push_back(
+        {.method = "POST",
+         .pattern = "/logout",
+         .least = http::Role::none,
+         .handler = [&parts](Request request) { return log_out(parts, std::move(request)); },
+         .body_limit = 0,
+         .only_reads = true});  // It changes nothing in the cluster, so a viewer may log out.
     return routes;
 }
 

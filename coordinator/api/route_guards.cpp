@@ -76,13 +76,53 @@ void refuse_sessions(ApiOperation& operation, const Access& access) {
     };
 }
 
+// Authenticates the client again before each piece of a stream.
+class AuthenticatedBody final : public http::BodyWriter {
+  public:
+    AuthenticatedBody(http::BodyWriter& body, Access& access, http::Role least, Request request)
+        : body_(body), access_(access), least_(least), request_(std::move(request)) {}
+
+    net::awaitable<Result<void>> write(std::string bytes) override {
+        const auto peer = access_.identify(request_.method, request_.headers, request_.peer);
+        if (!peer || peer->role < least_) {
+            return refuse_stream({ErrorKind::refused,
+                                  "the token or session of this stream is no longer valid",
+                                  "UNAUTHENTICATED"});
+        }
+        return body_.write(std::move(bytes));
+    }
+
+  private:
+    http::BodyWriter& body_;
+    Access& access_;
+    http::Role least_;
+    Request request_;
+};
+
+net::awaitable<Result<void>> stream_while_authenticated(http::StreamHandler handler, Access& access,
+                                                        http::Role least, Request request,
+                                                        http::BodyWriter& body) {
+    AuthenticatedBody checked(body, access, least, request);
+    co_return co_await handler(std::move(request), checked);
+}
+
+void end_stream_with_login(ApiOperation& operation, Access& access) {
+    if (auto* const handler = std::get_if<http::StreamHandler>(&operation.route.handler)) {
+        *handler = [&access, least = operation.route.least, inner = std::move(*handler)](
+                       Request request, http::BodyWriter& body) {
+            return stream_while_authenticated(inner, access, least, std::move(request), body);
+        };
+    }
+}
+
 // These answer from memory. Probes, nodes that shut down and whoever watches an operation need
 // them.
 bool is_vital(const ApiOperation& operation) {
     constexpr auto kIds = std::to_array<std::string_view>(
         {"isAlive", "metrics", "getHealth", "getCluster", "listNodes", "mayStop", "depart",
          "getRack", "getBirth", "getQuorumRecovery", "listOperations", "getOperation",
-         "watchOperation", "pauseOperation", "resumeOperation", "cancelOperation"});
+         "watchOperation", "pauseOperation", "resumeOperation", "cancelOperation", "planPause",
+         "planResume", "planCancel"});
     return std::ranges::count(kIds, operation.id) > 0;
 }
 
@@ -120,6 +160,7 @@ void guard_route(ApiOperation& operation, const ApiParts& parts) {
     limit_values(operation);
     refuse_when_outdated(operation, parts);
     check_queries(operation);
+    end_stream_with_login(operation, parts.access);
     if (!operation.session_refusal.empty()) {
         refuse_sessions(operation, parts.access);
     }

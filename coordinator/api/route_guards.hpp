@@ -12,7 +12,8 @@ namespace ballast::coordinator {
 http::Response no_view();
 
 // Makes the route refuse an invalid query, and a browser session if it has a `session_refusal`.
-// A replaced coordinator only reports its health. `parts` must outlive the route.
+// A replaced coordinator only reports its health, and a stream ends with its token or session.
+// `parts` must outlive the route.
 void guard_route(ApiOperation& operation, const ApiParts& parts);
 
 boost::asio::awaitable<http::Response> answer_now(http::Response response);

@@ -58,6 +58,14 @@ std::optional<Grant> Sessions::find(std::string_view cookie) {
     return entry->grant;
 }
 
+void Sessions::close(std::string_view cookie) {
+    const auto entry = std::ranges::find(sessions_, sha256_hex(cookie), &Entry::digest);
+    if (entry != sessions_.end()) {
+        sessions_.erase(entry);
+        save(/*is_logout=*/true);
+    }
+}
+
 void Sessions::add(Entries& entries, std::size_t most, std::chrono::seconds life,
                    std::string_view secret, Grant grant) {
     drop_ended(entries);
@@ -95,7 +103,7 @@ void Sessions::load() {
     }
 }
 
-void Sessions::save() const {
+void Sessions::save(bool is_logout) const {
     if (file_.empty()) {
         return;
     }
@@ -106,8 +114,11 @@ void Sessions::save() const {
                           .grant = entry.grant});
     }
     // Nobody is kept out by a disk that is full: the session then ends with the coordinator.
-    in_background_([file = file_, stored = std::move(stored)] {
-        static_cast<void>(write_sessions(file, stored));
+    in_background_([file = file_, stored = std::move(stored), is_logout] {
+        if (!write_sessions(file, stored) && is_logout) {
+            std::error_code ignored;
+            std::filesystem::remove(file, ignored);
+        }
     });
 }
 

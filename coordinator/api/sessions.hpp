@@ -46,6 +46,8 @@ class Sessions {
     // Empty where the link was used, is too old, or never was.
     std::optional<Login> open(std::string_view link);
     std::optional<Grant> find(std::string_view cookie);
+    // Ends the session of this cookie, if there is one.
+    void close(std::string_view cookie);
     // Whether what changes something comes from the page that has this cookie.
     static bool is_from_page(std::string_view cookie, std::string_view page);
 
@@ -67,7 +69,8 @@ class Sessions {
              Grant grant);
     void drop_ended(Entries& entries) const;
     void load();
-    void save() const;
+    // After a logout, a file that cannot be written is removed, because it still has the session.
+    void save(bool is_logout = false) const;
 };
 
 }  // namespace ballast::coordinator

@@ -5,7 +5,8 @@
 const SILENT_MS = 3000; // the server sends each second; then it is not taken for live
 const DEAD_MS = 20000; // then the connection is taken for dead
 const RETRY_MS = 5000;
-const LOGIN_MS = 30000; // another tab may have logged in
+const LOGIN_MS = 30000; // a login that this tab did not notice
+const ENDED = "ballast_ended";
 
 /* ---- how old it is ---- */
 
@@ -99,14 +100,36 @@ function connect() {
   });
 }
 
+// The page is loaded again, so that no data and no dialog of the ended login remain. `how` is "logout" or "ended".
+function leave(how) {
+  sessionStorage.setItem(ENDED, how);
+  source.close();
+  location.reload();
+}
+
 function showLogin() {
-  latest.snapshot = null;
-  dispatchEvent(new Event("snapshot"));
-  byId("stale").hidden = true;
-  byId("age").replaceChildren();
-  document.title = "Ballast";
+  if (!byId("login").hidden) return;
+  const how = sessionStorage.getItem(ENDED);
+  sessionStorage.removeItem(ENDED);
+  const title = { logout: "You are logged out", ended: "Your login has ended" }[how] || "You are not logged in";
+  byId("login-title").textContent = title;
+  byId("login-ended").hidden = how !== "ended";
   byId("login").hidden = false;
-  announce("You are not logged in");
+  rememberWanted();
+  announce(title);
+}
+
+async function logOut() {
+  try {
+    await ask("/logout", { method: "POST" });
+  } catch (error) {
+    byId("refusal").hidden = false;
+    byId("refusal").replaceChildren(...withCode(`The logout failed, so you may still be logged in: ${error.message}.`));
+    return;
+  }
+  localStorage.removeItem(secretName());
+  history.replaceState(null, "", location.pathname);
+  leave("logout");
 }
 
 // The browser gave up, and does not say why: the same question by another way.
@@ -118,6 +141,7 @@ async function findOut() {
   clearTimeout(limit);
   stop.abort();
   const isStranger = response !== null && (response.status === 401 || response.status === 403);
+  if (isStranger && latest.snapshot) return leave("ended");
   if (isStranger) showLogin();
   byId("refusal").hidden = isStranger || !refusal;
   byId("refusal").textContent = refusal && refusal.error ? `The coordinator refused to send updates: ${refusal.error.message}.` : "";
@@ -126,6 +150,13 @@ async function findOut() {
 
 showLegend();
 connect();
+// Another tab has logged in or out, and this one shares its cookie.
+addEventListener("storage", ({ key }) => {
+  if (!key || !key.startsWith("ballast_session")) return;
+  connect();
+  dispatchEvent(new Event("clusterchange"));
+});
+addEventListener("hashchange", () => byId("login").hidden || rememberWanted());
 setInterval(() => {
   const isDead = source.readyState !== EventSource.CLOSED && now() - heardAt > DEAD_MS;
   if (hasSlept() || isDead) {

@@ -90,17 +90,29 @@ function announce(text) {
 
 /* ---- the login's second secret ---- */
 
+const WANTED = "ballast_wanted";
+const WANTED_MS = 15 * 60 * 1000;
+
+// A login link usually opens in a new tab, so the URL that asked for the login waits in the storage of all tabs.
+function rememberWanted() {
+  if (location.hash.startsWith("#/")) localStorage.setItem(WANTED, `${Date.now()} ${location.hash}`);
+}
+
+function takeWanted() {
+  const [at, hash = ""] = (localStorage.getItem(WANTED) || "").split(" ");
+  localStorage.removeItem(WANTED);
+  return Date.now() - Number(at) < WANTED_MS ? hash : "";
+}
+
 // The login puts it behind the address, as "#ballast_session_CLUSTER=SECRET". Unlike the cookie, other ports never get it.
 const [loginName, loginSecret] = location.hash.slice(1).split("=");
 if (loginSecret && loginName.startsWith("ballast_session")) {
+  history.replaceState(null, "", location.pathname + takeWanted());
   localStorage.setItem(loginName, loginSecret);
-  history.replaceState(null, "", location.pathname);
 }
 
-function pageSecret() {
-  const cluster = latest.snapshot ? latest.snapshot.health.cluster : "";
-  return localStorage.getItem(`ballast_session_${cluster}`) || "page";
-}
+const secretName = () => `ballast_session_${latest.snapshot ? latest.snapshot.health.cluster : ""}`;
+const pageSecret = () => localStorage.getItem(secretName()) || "page";
 
 /* ---- the verdict ---- */
 
@@ -204,6 +216,7 @@ async function ask(path, options = {}) {
   if (response.ok) return body;
   const error = new Error(body.error ? [body.error.message, ...body.error.blockers].join("; ") : `HTTP status ${response.status}`);
   error.refused = response.status < 500;
+  error.answer = body.error;
   throw error;
 }
 

@@ -48,6 +48,33 @@ class Session : public ::testing::Test {
         ask.headers["cookie"] = "other=1; " + cookie;
         return ask;
     }
+    Ask from_page(const http::Response& login) {
+        auto ask = with_cookie(cookie_in(login));
+        ask.headers["x-ballast"] = page_secret_in(login);
+        return ask;
+    }
+    Role role_after_restart(const Ask& ask) {
+        Access access(&api.tokens, api.clock, {.hosts = {}, .sessions = api.folder.sessions()});
+        return access.identify("GET", ask.headers, {})->role;
+    }
+    // Runs `change` after the first piece of the event stream, and reads at most two pieces.
+    std::size_t pieces_streamed(const Ask& ask, std::function<void()> change) {
+        const auto routes = make_routes(api.parts);
+        const auto route = std::ranges::find(routes, "/v1/events", &http::Route::pattern);
+        CollectedBody body;
+        body.full = 2;
+        body.on_write = std::move(change);
+        const http::Request request{
+            .method = "GET",
+            .headers = ask.headers,
+            .peer = *api.access.identify("GET", ask.headers, ask.connection)};
+        boost::asio::io_context loop;
+        boost::asio::co_spawn(
+            loop, std::get<http::StreamHandler>(route->handler)(request, body),
+            [](const std::exception_ptr& failure, const Result<void>&) { EXPECT_FALSE(failure); });
+        loop.run();
+        return body.pieces.size();
+    }
     Api api;
 };
 
@@ -197,15 +224,53 @@ TEST_F(Session, EndsWithItsToken) {
 }
 
 TEST_F(Session, OutlivesTheCoordinatorButNotItsToken) {
-    const auto browser = with_cookie(cookie_in(open(make_link(kViewerToken)))).headers;
-    const auto role_after_restart = [&] {
-        Access access(&api.tokens, api.clock,
-                      {.hosts = {}, .tls = false, .sessions = api.folder.sessions()});
-        return access.identify("GET", browser, {})->role;
-    };
-    EXPECT_EQ(role_after_restart(), Role::viewer);
+    const auto browser = with_cookie(cookie_in(open(make_link(kViewerToken))));
+    EXPECT_EQ(role_after_restart(browser), Role::viewer);
     api.folder.write_tokens(std::string("operator:") + kOperatorToken + "\n");
-    EXPECT_EQ(role_after_restart(), Role::none);
+    EXPECT_EQ(role_after_restart(browser), Role::none);
+}
+
+TEST_F(Session, ALogoutEndsOnlyThisSessionAndOutlivesTheCoordinator) {
+    const auto leaving = from_page(open(make_link()));
+    const auto staying = from_page(open(make_link()));
+    const auto answer = api.call("POST", "/logout", leaving);
+    EXPECT_EQ(answer.status, 200);
+    EXPECT_THAT(answer.headers,
+                ::testing::Contains(::testing::Pair(
+                    "Set-Cookie", ::testing::StartsWith("ballast_session=; Path=/; Max-Age=0;"))));
+    EXPECT_EQ(api.call("GET", "/v1/health", leaving).status, 401);
+    EXPECT_EQ(api.call("GET", "/v1/health", staying).status, 200);
+    EXPECT_EQ(role_after_restart(leaving), Role::none);
+    EXPECT_EQ(role_after_restart(staying), Role::operator_);
+    EXPECT_EQ(api.call("POST", "/logout", leaving).status, 200) << "it can be repeated";
+}
+
+TEST_F(Session, AnotherPageCannotLogItOut) {
+    const auto cookie = with_cookie(cookie_in(open(make_link())));
+    EXPECT_EQ(code_of(api.call("POST", "/logout", cookie)), "CSRF");
+    auto with_token = cookie;
+    with_token.headers["authorization"] = "Bearer wrong";
+    EXPECT_EQ(api.call("POST", "/logout", with_token).status, 200);
+    EXPECT_EQ(api.call("GET", "/v1/health", cookie).status, 200);
+}
+
+TEST_F(Session, AStreamEndsWithTheLoginThatOpenedIt) {
+    const auto login = [&] { return from_page(open(make_link(kViewerToken))); };
+    const auto write_tokens = [&](const char* viewer) {
+        api.folder.write_tokens(std::string("viewer:") + viewer + "\n");
+    };
+    Ask certificate;
+    certificate.connection = {"127.0.0.1", "alice", Role::viewer};
+    for (const auto& ask : {login(), Ask::as_viewer(), certificate}) {
+        EXPECT_EQ(pieces_streamed(ask, [] {}), 2U);
+    }
+    const auto leaving = login();
+    EXPECT_EQ(pieces_streamed(leaving, [&] { api.call("POST", "/logout", leaving); }), 1U);
+    EXPECT_EQ(pieces_streamed(login(), [&] { api.clock.pass(Sessions::kSessionLife); }), 1U);
+    for (const auto& ask : {login(), Ask::as_viewer()}) {
+        write_tokens(kViewerToken);
+        EXPECT_EQ(pieces_streamed(ask, [&] { write_tokens("another-another-another"); }), 1U);
+    }
 }
 
 TEST_F(Session, HasNoRoleAboveItsTokenOrAnOperator) {

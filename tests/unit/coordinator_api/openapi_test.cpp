@@ -53,6 +53,7 @@ TEST_F(OpenApi, HasEachRouteOfTheApiAndNoOther) {
         EXPECT_EQ(routes.erase("GET " + std::string(asset.path)), 1U);
     }
     EXPECT_EQ(routes.erase("GET /login"), 1U);
+    EXPECT_EQ(routes.erase("POST /logout"), 1U);
     EXPECT_EQ(routes, documented);
     EXPECT_EQ(document["openapi"], "3.1.0");
     EXPECT_EQ(document["info"]["version"], "1.2.3");

@@ -44,10 +44,10 @@ The coordinator serves plaintext HTTP only on a loopback address, on port 8080. 
 | Method | How to use it |
 |---|---|
 | Bearer token | Send `Authorization: Bearer TOKEN`. `ballast up` writes a token to `coordinator/token` in the cluster's directory. Each line of that file is `ROLE:TOKEN`, and only its owner may have access to it (mode 0600). |
-| Browser session | Open a link from `ballast dashboard`. The link works once within five minutes, and the session lasts eight hours. Requests other than GET and HEAD also need the `X-Ballast` header, which the dashboard adds. |
+| Browser session | Open a link from `ballast dashboard`. The link works once within five minutes, and the session lasts eight hours, or until its user logs out. Requests other than GET and HEAD also need the `X-Ballast` header, which the dashboard adds. |
 | Client certificate | Over TLS, present a certificate signed by the cluster CA. Its OU is the role. |
 
-A token takes precedence over a session, and a session over a certificate. If the token or session is invalid, the coordinator does not try the next method.
+A token takes precedence over a session, and a session over a certificate. If the token or session is invalid, the coordinator does not try the next method. An open stream ends when its token or session does.
 
 The roles are, from least to most privileged, `node`, `viewer`, `operator` and `coordinator`. Each route names the lowest role that can use it. Reading the cluster configuration requires `operator`, because it can contain secrets.
 

@@ -103,6 +103,15 @@ TEST_F(SessionsOf, AFileThatCannotBeReadAreNone) {
     EXPECT_FALSE(found_now("a"));
 }
 
+TEST_F(SessionsOf, AFileThatCannotBeWrittenDoNotReturnAfterALogout) {
+    const auto cookie = opened_before();
+    ASSERT_TRUE(found_now(cookie));
+    // A directory takes the name of the temporary file.
+    std::filesystem::create_directory(folder.sessions().parent_path() / ".sessions.json.tmp");
+    Sessions(clock, folder.sessions()).close(cookie);
+    EXPECT_FALSE(found_now(cookie));
+}
+
 TEST_F(SessionsOf, AFileThatCannotBeWrittenLastAsLongAsTheCoordinator) {
     Sessions sessions(clock, folder.sessions() / "not" / "there");
     const auto session = sessions.open(sessions.make_link(kViewer));
