@@ -23,10 +23,10 @@ std::size_t count(const Operation& operation, Turn turn) {
 
 using Seconds = std::chrono::duration<double>;
 
-// The plan's own guess, corrected by how long the batches took that are done. Null while it waits
-// for a person.
+// The plan's own guess, corrected by how long the batches took that are done. Null if the
+// operation is not on its way to the end, or has already taken longer than the guess.
 Json::Value seconds_left(const Operation& operation, const Step& step, WallTime now) {
-    if (!acts(operation.state)) {
+    if (operation.state != OperationState::running) {
         return {};
     }
     if (operation.moves.all) {
@@ -54,7 +54,7 @@ Json::Value seconds_left(const Operation& operation, const Step& step, WallTime 
     const double pace = before.count() > 0 && expected.count() > 0 ? before / expected : 1;
     const auto left = operation.expected_left * pace - newest +
                       operation.expected * pace * operation.work.document.later.size();
-    return Json::Value(static_cast<Json::Int64>(std::max(left.count(), 0.0)));
+    return left.count() < 1 ? Json::Value() : Json::Value(static_cast<Json::Int64>(left.count()));
 }
 
 Json::Value moves_value(const Operation& operation, const MoveProgress& moved) {

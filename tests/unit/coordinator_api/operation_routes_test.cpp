@@ -92,8 +92,13 @@ TEST(OperationAnswer, GuessesTheTimeLeftByTheBatchesThatAreDone) {
     operation.nodes.push_back({.name = "kafka-2", .turn = Turn::in_hand, .began = resumed});
     const Moment moment{{}, resumed + seconds{30}};
     EXPECT_EQ(operation_answer(operation, {}, moment)["eta_seconds"], 80 - 30);
-    operation.state = OperationState::paused;
-    EXPECT_TRUE(operation_answer(operation, {}, moment)["eta_seconds"].isNull());
+    const Moment overdue{{}, resumed + seconds{81}};
+    EXPECT_TRUE(operation_answer(operation, {}, overdue)["eta_seconds"].isNull());
+    for (const auto state :
+         {OperationState::pausing, OperationState::paused, OperationState::cancelling}) {
+        operation.state = state;
+        EXPECT_TRUE(operation_answer(operation, {}, moment)["eta_seconds"].isNull());
+    }
 }
 
 TEST(OperationAnswer, GivesNoTimeLeftFromTheFirstBytesOfAReassignment) {
