@@ -16,7 +16,6 @@ kafka:
   listeners:
     - {name: clients, port: 9092, type: internal}
     - {name: apps, port: 9093, type: internal, tls: true, authentication: scram-sha-512}
-    - {name: clients, port: 9092, type: internal}
 authorization: {superUsers: ["User:ANONYMOUS"]}
 )";
 
