@@ -1,5 +1,5 @@
 ballast_library(base
-  SOURCES base/clock.cpp base/core_dumps.cpp base/files.cpp base/marked_text.cpp base/memory_maps.cpp
+  SOURCES base/advice.cpp base/clock.cpp base/core_dumps.cpp base/files.cpp base/marked_text.cpp base/memory_maps.cpp
     base/process_identity.cpp base/properties.cpp base/units.cpp base/display_width.cpp base/sealed_text.cpp
     base/setting_value.cpp base/program_checksum.cpp
     base/version.cpp cluster/cluster_nodes.cpp cluster/metadata_from.cpp cluster/node_identity.cpp

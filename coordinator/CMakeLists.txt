@@ -1,7 +1,7 @@
 ballast_precompiled_header(ballast_coordinator_headers coordinator/coordinator_pch.hpp DEPS ballast_boost_impl)
 set(BALLAST_IO_HEADERS ballast_coordinator_headers)
 
-ballast_add_folders(contract model guard plan agents inventory operations reconcile store web api admin state pki cli
+ballast_add_folders(contract model guard preview plan agents inventory operations reconcile store web api admin state pki cli
   platform upkeep direct doctor mirror usage credentials host import)
 
 # The parts of the program that tests look at, too.

@@ -26,6 +26,7 @@ struct Error {
     // Machine-readable code of the error envelope, upper case; empty where the kind says enough.
     std::string code;
     bool is_partial = false;  // A part of the request was applied before it failed.
+    std::string advice = {};  // It names members of the request; see advice.hpp.
 };
 
 template <class T>

@@ -6,6 +6,7 @@
 #include <array>
 #include <string_view>
 
+#include "common/base/advice.hpp"
 #include "common/base/json.hpp"
 #include "common/base/json_array.hpp"
 #include "common/http/server.hpp"
@@ -56,6 +57,10 @@ Response envelope(int status, std::string_view code, const std::string& message,
     for (const auto& [name, value] : details) {
         error["details"][name] = value;
     }
+    // A message about one member of the request begins with its JSON pointer.
+    if (message.starts_with('/') && code == "INVALID") {
+        error["details"]["member"] = message.substr(1, message.find_first_of("/: ", 1) - 1);
+    }
     error["blockers"] = json_array(blockers);
     Json::Value root(Json::objectValue);
     root["error"] = std::move(error);
@@ -72,6 +77,7 @@ Result<Error> read_envelope(const Response& response, std::string_view blocker_s
     const auto details = error.object("details");
     if (details) {
         TRY(result.message, details->string_or(kWithoutAdvice, result.message));
+        TRY(result.advice, details->string_or(kAdvice, ""));
     }
     if (error.has("blockers")) {
         TRY(const auto blockers, error.strings("blockers"));
@@ -89,14 +95,19 @@ Result<Error> read_envelope(const Response& response, std::string_view blocker_s
 }  // namespace
 
 Response error_response(const Error& error, const std::vector<std::string>& blockers,
-                        const std::map<std::string, std::string>& details) {
+                        std::map<std::string, std::string> details) {
+    if (!error.advice.empty()) {
+        details[kWithoutAdvice] = error.message;
+        details[kAdvice] = error.advice;
+    }
+    const auto message = message_with_members(error);
     for (const auto& row : kKinds) {
         if (row.kind == error.kind) {
-            return envelope(row.status, error.code.empty() ? row.code : error.code, error.message,
+            return envelope(row.status, error.code.empty() ? row.code : error.code, message,
                             blockers, details);
         }
     }
-    return envelope(500, "INTERNAL", error.message, blockers, details);
+    return envelope(500, "INTERNAL", message, blockers, details);
 }
 
 Response error_response(int status, const std::string& code, const std::string& message) {

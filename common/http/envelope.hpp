@@ -15,14 +15,15 @@ namespace ballast::http {
 
 // The code that to_error() gives a NOT_FOUND whose details say that the route itself is missing.
 inline constexpr const char* kUnknownRoute = "UNKNOWN_ROUTE";
-// This detail has the message without its advice for clients of the API. to_error() prefers it.
+// These details have the two parts of an error with advice. Its message names members of the API.
 inline constexpr const char* kWithoutAdvice = "problem";
+inline constexpr const char* kAdvice = "advice";
 
 // invalid 400, not_found 404, refused 409, unreachable 502, timed_out 504, io and internal 500. An
 // empty code becomes the kind's name in upper case. `blockers`: what stands in the way, one each;
 // `details` for programs.
 Response error_response(const Error& error, const std::vector<std::string>& blockers = {},
-                        const std::map<std::string, std::string>& details = {});
+                        std::map<std::string, std::string> details = {});
 // For what only HTTP knows, such as 405.
 Response error_response(int status, const std::string& code, const std::string& message);
 

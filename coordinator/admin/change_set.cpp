@@ -6,6 +6,7 @@
 
 #include "coordinator/admin/declared/declaration_report.hpp"
 #include "coordinator/admin/declared/declaration_review.hpp"
+#include "coordinator/model/agentless_errors.hpp"
 
 namespace ballast {
 namespace {
@@ -111,7 +112,12 @@ Result<guard::Effects> make_changes(KafkaAdmin& kafka, Overrides overrides, Chan
     }));
     const auto batches = kafka.batches_of(approved);
     for (const auto batch : batches) {
-        TRY_VOID(summarize(kafka.validate_batch(batch)));
+        const auto valid = summarize(kafka.validate_batch(batch));
+        if (!valid && is_preview && valid.error().code == kReadOnly) {
+            effects.push_back({.message = kNotValidated});
+            break;
+        }
+        TRY_VOID(valid);
     }
     TRY_VOID(is_preview ? for_each_change(changes, note) : send_batches(kafka, overrides, batches));
     std::ranges::move(overrides.warnings(), std::back_inserter(effects));

@@ -39,7 +39,7 @@ Outcomes ask_about_quotas(const AdminCluster& cluster, std::span<const guard::Qu
         if (!done && done.error().message.contains("Invalid configuration key")) {
             done.error().message +=
                 "; users and clients take producer_byte_rate, consumer_byte_rate, "
-                "request_percentage and controller_mutation_rate, and --ip takes "
+                "request_percentage and controller_mutation_rate, and an IP address takes "
                 "connection_creation_rate";
         }
     }

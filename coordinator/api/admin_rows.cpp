@@ -7,6 +7,7 @@
 #include "common/http/envelope.hpp"
 #include "coordinator/admin/admin_route.hpp"
 #include "coordinator/mirror/mirror_routes.hpp"
+#include "coordinator/model/agentless_errors.hpp"
 #include "coordinator/usage/group_findings.hpp"
 
 namespace ballast::coordinator {
@@ -101,6 +102,12 @@ boost::asio::awaitable<http::Response> serve_admin(ApiParts& parts, const AdminR
                                                    http::Request request) {
     const bool shows_stalls =
         request.method == "GET" && (request.path == "/v1/group" || request.path == "/v1/groups");
+    // A browser asks for a preview only to make the change, which would be refused.
+    if (const auto view = parts.view();
+        request.peer.is_session && route.api.route.least > http::Role::viewer &&
+        request.method != "GET" && view && view->agentless && !view->agentless->allows_changes) {
+        co_return http::error_response(attached_read_only().error());
+    }
     Result<AdminAnswer> answer;
     // The worker records the event, because this coroutine ends early if the server stops. It also
     // writes the text, which would delay the event loop.

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 #include "common/base/json.hpp"
 #include "common/base/json_array.hpp"
@@ -17,8 +18,10 @@
 #include "coordinator/api/json_parts.hpp"
 #include "coordinator/api/operation_requests.hpp"
 #include "coordinator/api/operation_routes.hpp"
+#include "coordinator/api/preview_routes.hpp"
 #include "coordinator/api/revision_routes.hpp"
 #include "coordinator/api/route_guards.hpp"
+#include "coordinator/api/staged_routes.hpp"
 #include "coordinator/operations/restarts/next_document.hpp"
 #include "coordinator/plan/changes/change_gate.hpp"
 #include "coordinator/plan/changes/document_change.hpp"
@@ -26,8 +29,11 @@
 #include "coordinator/plan/changes/upgrade_notes.hpp"
 #include "coordinator/plan/health/failing_nodes.hpp"
 #include "coordinator/plan/health/stray_rules.hpp"
+#include "coordinator/preview/plan_previews.hpp"
 #include "coordinator/reconcile/gate/cluster_review.hpp"
 #include "coordinator/reconcile/gate/configuration_gate.hpp"
+#include "coordinator/reconcile/gate/gate_preview.hpp"
+#include "coordinator/reconcile/gate/staged_gate.hpp"
 #include "coordinator/reconcile/gate/version_change.hpp"
 
 namespace ballast::coordinator {
@@ -151,13 +157,44 @@ net::awaitable<Response> post_diff(ApiParts& parts, Request request) {
     if (!asked) {
         co_return http::error_response(asked.error());
     }
-    auto reviewed = co_await review_change(parts, asked->text, asked->against);
+    auto wanted = asked_by(request.peer, {.kind = OperationKind::apply});
+    wanted.work.document.text = asked->text;
+    wanted.work.document.against = asked->against;
+    wanted.accepts_scale = asked->accepts_scale;
+    co_return co_await diff_response(parts, std::move(wanted), Asker::person);
+}
+
+net::awaitable<void> add_scaling(ApiParts& parts, bool is_session, Role role, int replicas,
+                                 Preview& preview) {
+    const OperationRequest wanted{.work = {.kind = OperationKind::scale}, .is_session = is_session};
+    auto plan = co_await staged_plan_answer(parts, wanted, scale_body(role, replicas));
+    if (plan && std::as_const(*plan)["refusal"]["code"] == "NOT_SAFE") {
+        // review_as_scale() has found that the request passes if it accepts the downtime.
+        (*plan)["preview"]["refusals"][0]["option"] = "allow_unavailable";
+    }
+    if (!plan) {
+        preview.refuse(plan.error());
+        co_return;
+    }
+    const auto scaling = preview_from_json((*plan)["preview"]);
+    preview.object = scaling.object;
+    preview.append(scaling);
+    if (!(*plan)["goal"]["leaving"].empty()) {
+        preview.require_confirmation("This change removes nodes from the cluster.");
+    }
+}
+
+}  // namespace
+
+net::awaitable<Response> diff_response(ApiParts& parts, OperationRequest request, Asker asker) {
+    auto reviewed = co_await review_change(parts, request.work.document.text,
+                                           request.work.document.against, asker);
     if (!reviewed) {
         co_return refusal_response(reviewed.error());
     }
     const auto& [present, wanted, change, base, scaled, warnings, client_errors] = *reviewed;
     std::vector<std::string> notes;
-    if (scaled && asked->accepts_scale) {
+    if (scaled && request.accepts_scale) {
         notes = co_await review_as_scale(parts, *reviewed, *scaled);
     }
     auto answer = change_answer(
@@ -190,10 +227,15 @@ net::awaitable<Response> post_diff(ApiParts& parts, Request request) {
         append_lines(answer, "notes", check.notes);
         append_lines(answer, "not_installed", missing);
     }
-    co_return http::json_response(answer);
+    auto preview = diff_preview(answer);
+    if (scaled && request.accepts_scale && change.refused.empty()) {
+        co_await add_scaling(parts, request.is_session, *scaled, replicas_of(wanted, *scaled),
+                             preview);
+    } else {
+        co_await complete_change_preview(parts, *reviewed, std::move(request), asker, preview);
+    }
+    co_return preview_response(preview, std::move(answer));
 }
-
-}  // namespace
 
 std::vector<ApiOperation> make_document_rows(ApiParts& parts) {
     auto diff = document_row(parts, "POST", "/v1/diff", post_diff, "diff",

@@ -9,6 +9,10 @@
 
 namespace ballast::coordinator {
 
+// Answers with the schema Diff for a request to apply a configuration. It changes nothing.
+boost::asio::awaitable<http::Response> diff_response(ApiParts& parts, OperationRequest request,
+                                                     Asker asker);
+
 std::vector<ApiOperation> make_document_rows(ApiParts& parts);
 
 }  // namespace ballast::coordinator

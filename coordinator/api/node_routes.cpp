@@ -3,6 +3,7 @@
 #include <json/value.h>
 
 #include "common/agent_api/at_once.hpp"
+#include "common/base/advice.hpp"
 #include "common/base/json.hpp"
 #include "common/http/envelope.hpp"
 #include "coordinator/admin/admin_cluster.hpp"
@@ -11,6 +12,7 @@
 #include "coordinator/api/answers.hpp"
 #include "coordinator/api/api_row.hpp"
 #include "coordinator/api/operation_requests.hpp"
+#include "coordinator/api/preview_routes.hpp"
 #include "coordinator/api/route_guards.hpp"
 #include "coordinator/operations/journal/outdated.hpp"
 #include "coordinator/operations/kinds.hpp"
@@ -79,6 +81,18 @@ StopVerdict reserve_stop(ApiParts& parts, const ClusterView& view, const StopReq
     return (is_preview ? unchanged : parts.departures).reserve(view, request, parts.clock.steady());
 }
 
+Result<void> check_no_operation_runs(const ApiParts& parts, const ClusterView& view,
+                                     const StopRequest& request) {
+    for (const auto& operation : std::as_const(parts.operations).book().all()) {
+        if (acts(operation.state) && !judge_requested_stop(view, request).is_harmless) {
+            return fail(ErrorKind::refused,
+                        fmt::format("{} is running; let it finish or pause it first", operation.id),
+                        "OPERATION_ACTIVE");
+        }
+    }
+    return {};
+}
+
 boost::asio::awaitable<http::Response> post_stop_reservation(ApiParts& parts,
                                                              http::Request request) {
     const auto wanted = read_reservation(request);
@@ -104,18 +118,21 @@ boost::asio::awaitable<http::Response> post_stop_reservation(ApiParts& parts,
     out["harmless"] = verdict.is_harmless;
     out["excusable"] = verdict.is_excusable;
     out["settling"] = verdict.is_settling;
+    if (wanted->is_preview && !wanted->stop.restarts) {
+        auto preview = stop_preview(*view, wanted->stop.nodes, verdict);
+        // A browser cannot reach the agents, and the route that stops a node for it is stricter.
+        if (const auto may = check_no_operation_runs(parts, *view, wanted->stop);
+            !may && request.peer.is_session && preview.refusals.empty()) {
+            preview.refuse(may.error());
+        }
+        out["preview"] = to_json_value(preview);
+    }
     co_return http::json_response(out);
 }
 
 Result<void> check_and_reserve(ApiParts& parts, const ClusterView& view,
                                const StopRequest& request) {
-    for (const auto& operation : std::as_const(parts.operations).book().all()) {
-        if (acts(operation.state) && !judge_requested_stop(view, request).is_harmless) {
-            return fail(ErrorKind::refused,
-                        fmt::format("{} is running; let it finish or pause it first", operation.id),
-                        "OPERATION_ACTIVE");
-        }
-    }
+    TRY_VOID(check_no_operation_runs(parts, view, request));
     const auto [verdict, is_harmless, is_excusable, is_settling] =
         reserve_stop(parts, view, request);
     if (verdict.answer == Answer::yes) {
@@ -125,10 +142,9 @@ Result<void> check_and_reserve(ApiParts& parts, const ClusterView& view,
     for (const auto& blocker : verdict.blockers) {
         message += fmt::format("; {} ({})", blocker.message, blocker.code);
     }
-    return fail(
-        ErrorKind::refused,
-        message + (is_excusable ? "; set /allow_unavailable to true to accept that downtime" : ""),
-        verdict.answer == Answer::no ? "NOT_SAFE" : "NOT_KNOWN");
+    const Error error{ErrorKind::refused, message,
+                      verdict.answer == Answer::no ? "NOT_SAFE" : "NOT_KNOWN"};
+    return std::unexpected(is_excusable ? lifted_by(error, "allow_unavailable") : error);
 }
 
 Result<agent_api::Command> checked_node_command(ApiParts& parts, Verb verb, const std::string& name,

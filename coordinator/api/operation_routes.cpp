@@ -137,58 +137,21 @@ net::awaitable<Response> show_inventory(ApiParts& parts, Request request) {
     co_return Response{.status = 200, .body = *std::move(text)};
 }
 
-// Only while nothing was applied since: a person decides what else shall go.
 net::awaitable<Response> roll_back(ApiParts& parts, Request request) {
-    const auto confirmed = parse_rollback_request(request.body);
-    if (!confirmed) {
-        co_return confirmed.error();
+    auto wanted = parse_rollback_request(request.body);
+    if (!wanted) {
+        co_return wanted.error();
     }
     const auto& id = request.parameters["id"];
-    const auto* const operation = parts.operations.book().find(id);
-    if (operation == nullptr) {
-        co_return http::error_response(no_such(id));
+    const auto text = co_await configuration_before(parts, id);
+    if (!text) {
+        co_return http::error_response(text.error());
     }
-    if (operation->work.kind == OperationKind::migrate ||
-        operation->work.kind == OperationKind::kraft_migration) {
-        co_return http::error_response(
-            {ErrorKind::refused,
-             "a migration cannot be rolled back with this command; run `ballast migrate revert`",
-             "NOTHING_TO_DO"});
-    }
-    const auto change = operation->work.document;
-    if (change.revision.empty()) {
-        co_return http::error_response({ErrorKind::refused,
-                                        id + " did not change the cluster configuration",
-                                        "NOTHING_TO_DO"});
-    }
-    const auto state = operation->state;
-    const auto present = co_await parts.document();
-    if (!present) {
-        co_return http::error_response(present.error());
-    }
-    if (!is_over(state)) {
-        co_return http::error_response(
-            {ErrorKind::refused,
-             fmt::format("{0} is still in progress; run `ballast operations cancel {0}` first", id),
-             "OPERATION_ACTIVE"});
-    }
-    // One that was cancelled on its way may have come to a document in between, or to none.
-    const auto text = document::to_yaml(*present);
-    if (document::revision(*present) != change.revision && text != change.reached &&
-        (state != OperationState::cancelled || text != change.before)) {
-        co_return http::error_response(
-            {ErrorKind::refused,
-             fmt::format("the current cluster configuration is not the one that {} applied; run "
-                         "`ballast operations list` to see what was applied since",
-                         id),
-             "CHANGED_SINCE"});
-    }
-    auto wanted = *confirmed;
-    wanted.work.document.text = change.before;
-    wanted.reason = "rollback of " + id + (wanted.reason.empty() ? "" : ": " + wanted.reason);
-    wanted.by = request.peer.name;
-    wanted.is_session = request.peer.is_session;
-    co_return co_await begin_and_answer(parts, std::move(wanted), Asker::cluster);
+    wanted->work.document.text = *text;
+    wanted->reason = "rollback of " + id + (wanted->reason.empty() ? "" : ": " + wanted->reason);
+    wanted->by = request.peer.name;
+    wanted->is_session = request.peer.is_session;
+    co_return co_await begin_and_answer(parts, *std::move(wanted), Asker::cluster);
 }
 
 template <OperationEvent event>
@@ -197,25 +160,6 @@ net::awaitable<Response> steer(ApiParts& parts, Request request) {
         co_await parts.operations.steer(request.parameters["id"], event, request.peer.name);
     co_return steered ? http::json_response(answer(parts, *steered))
                       : http::error_response(steered.error());
-}
-
-// The cluster may have changed since an upgrade stopped. A node that is down is no reason to
-// refuse.
-net::awaitable<Result<void>> check_upgrade_again(ApiParts& parts, std::string id) {
-    const auto* const operation = parts.operations.book().find(id);
-    if (operation == nullptr || is_over(operation->state) ||
-        operation->work.options.kafka_version.empty()) {
-        co_return Result<void>();
-    }
-    CO_TRY(const auto check, co_await parts.check_upgrade(operation->work.options));
-
-    for (const auto& blocker : check.blockers) {
-        if (!blocker.unknown && blocker.code != "NOTHING_TO_DO" &&
-            blocker.code != "CLIENT_ERRORS") {
-            co_return fail(ErrorKind::refused, blocker.message, blocker.code);
-        }
-    }
-    co_return Result<void>();
 }
 
 net::awaitable<Response> resume(ApiParts& parts, Request request) {
@@ -370,6 +314,68 @@ std::vector<ApiOperation> make_operation_rows(ApiParts& parts) {
     };
 }
 
+// Only while nothing was applied since: a person decides what else shall go.
+net::awaitable<Result<std::string>> configuration_before(ApiParts& parts, std::string id) {
+    const auto* const operation = parts.operations.book().find(id);
+    if (operation == nullptr) {
+        co_return std::unexpected(no_such(id));
+    }
+    if (operation->work.kind == OperationKind::migrate ||
+        operation->work.kind == OperationKind::kraft_migration) {
+        co_return fail(
+            ErrorKind::refused,
+            "a migration cannot be rolled back with this command; run `ballast migrate revert`",
+            "NOTHING_TO_DO");
+    }
+    const auto change = operation->work.document;
+    if (change.revision.empty()) {
+        co_return fail(ErrorKind::refused, id + " did not change the cluster configuration",
+                       "NOTHING_TO_DO");
+    }
+    const auto state = operation->state;
+    const auto present = co_await parts.document();
+    if (!present) {
+        co_return std::unexpected(present.error());
+    }
+    if (!is_over(state)) {
+        co_return fail(
+            ErrorKind::refused,
+            fmt::format("{0} is still in progress; run `ballast operations cancel {0}` first", id),
+            "OPERATION_ACTIVE");
+    }
+    // One that was cancelled on its way may have come to a document in between, or to none.
+    const auto text = document::to_yaml(*present);
+    if (document::revision(*present) != change.revision && text != change.reached &&
+        (state != OperationState::cancelled || text != change.before)) {
+        co_return fail(
+            ErrorKind::refused,
+            fmt::format("the current cluster configuration is not the one that {} applied; run "
+                        "`ballast operations list` to see what was applied since",
+                        id),
+            "CHANGED_SINCE");
+    }
+    co_return change.before;
+}
+
+// The cluster may have changed since an upgrade stopped. A node that is down is no reason to
+// refuse.
+net::awaitable<Result<void>> check_upgrade_again(ApiParts& parts, std::string id) {
+    const auto* const operation = parts.operations.book().find(id);
+    if (operation == nullptr || is_over(operation->state) ||
+        operation->work.options.kafka_version.empty()) {
+        co_return Result<void>();
+    }
+    CO_TRY(const auto check, co_await parts.check_upgrade(operation->work.options));
+
+    for (const auto& blocker : check.blockers) {
+        if (!blocker.unknown && blocker.code != "NOTHING_TO_DO" &&
+            blocker.code != "CLIENT_ERRORS") {
+            co_return fail(ErrorKind::refused, blocker.message, blocker.code);
+        }
+    }
+    co_return Result<void>();
+}
+
 net::awaitable<Json::Value> export_journal(ApiParts& parts) {
     auto out = to_json_value(parts.operations.kept());
     const auto revisions =
@@ -394,12 +400,7 @@ Response refusal_response(const Refusal& refusal) {
     if (!refusal.operation.empty()) {
         details["operation"] = refusal.operation;
     }
-    auto error = refusal.error;
-    if (!refusal.api_advice.empty()) {
-        details[http::kWithoutAdvice] = error.message;
-        error.message += "; " + refusal.api_advice;
-    }
-    auto response = http::error_response(error, blocker_lines(refusal), details);
+    auto response = http::error_response(refusal.error, blocker_lines(refusal), details);
     response.status = refusal.error.kind == ErrorKind::invalid ? 422 : response.status;
     return response;
 }

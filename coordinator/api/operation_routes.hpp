@@ -11,6 +11,11 @@ namespace ballast::coordinator {
 
 std::vector<ApiOperation> make_operation_rows(ApiParts& parts);
 
+// Returns the text that a rollback of this operation applies. Errors: not_found, refused.
+boost::asio::awaitable<Result<std::string>> configuration_before(ApiParts& parts, std::string id);
+// A resumed upgrade passes this. Errors: refused, unreachable.
+boost::asio::awaitable<Result<void>> check_upgrade_again(ApiParts& parts, std::string id);
+
 // The body of GET /v1/journal.
 boost::asio::awaitable<Json::Value> export_journal(ApiParts& parts);
 

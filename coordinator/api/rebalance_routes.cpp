@@ -19,7 +19,10 @@
 #include "coordinator/api/answers.hpp"
 #include "coordinator/api/api_row.hpp"
 #include "coordinator/api/json_parts.hpp"
+#include "coordinator/api/preview_routes.hpp"
 #include "coordinator/operations/journal/roll_options_json.hpp"
+#include "coordinator/preview/plan_previews.hpp"
+#include "coordinator/reconcile/gate/gate_preview.hpp"
 #include "coordinator/reconcile/gate/rebalance_gate.hpp"
 
 namespace ballast::coordinator {
@@ -104,7 +107,37 @@ Json::Value load_value(const BrokerLoad& load, bool knows_traffic) {
     return out;
 }
 
-Json::Value to_answer(const RebalancePlan& plan, const ClusterView& view, Moment moment) {
+net::awaitable<Response> post_plan(ApiParts& parts, Request request) {
+    const auto root = parse_json(request.body, {.bytes = kLargestRebalance});
+    if (!root) {
+        co_return http::error_response(root.error());
+    }
+    const auto options = read_rebalance_options(*root);
+    if (!options) {
+        co_return http::error_response(422, "INVALID", options.error().message);
+    }
+    if (const auto limit = read_move_limit((*root)["throttle"]);
+        !limit && (*root)["throttle"].isNumeric()) {
+        co_return http::error_response(422, "INVALID", limit.error().message);
+    }
+    const auto plan = co_await plan_rebalance_now(parts, *options);
+    auto answer = rebalance_answer(plan, *parts.view(), {parts.clock.steady(), parts.clock.wall()});
+    if (const auto remaining = co_await warn_about_log_dir(parts, options->empty);
+        !remaining.empty()) {
+        answer["remaining_metadata"] = remaining;
+    }
+    auto preview = rebalance_preview(answer);
+    const auto wanted = asked_by(
+        request.peer, {.kind = options->disks ? OperationKind::disks : OperationKind::rebalance,
+                       .options = {.nodes = plan.nodes}});
+    add_unsafe_turns(parts, wanted, preview);
+    add_obstacles(parts, wanted, {}, preview);
+    co_return preview_response(preview, std::move(answer));
+}
+
+}  // namespace
+
+Json::Value rebalance_answer(const RebalancePlan& plan, const ClusterView& view, Moment moment) {
     Json::Value out;
     out["version"] = 1;
     out["partitions"] = Json::Value(Json::arrayValue);
@@ -142,26 +175,6 @@ Json::Value to_answer(const RebalancePlan& plan, const ClusterView& view, Moment
     put_age(view, moment, out);
     return out;
 }
-
-net::awaitable<Response> post_plan(ApiParts& parts, Request request) {
-    const auto root = parse_json(request.body, {.bytes = kLargestRebalance});
-    if (!root) {
-        co_return http::error_response(root.error());
-    }
-    const auto options = read_rebalance_options(*root);
-    if (!options) {
-        co_return http::error_response(422, "INVALID", options.error().message);
-    }
-    const auto plan = co_await plan_rebalance_now(parts, *options);
-    auto answer = to_answer(plan, *parts.view(), {parts.clock.steady(), parts.clock.wall()});
-    if (const auto remaining = co_await warn_about_log_dir(parts, options->empty);
-        !remaining.empty()) {
-        answer["remaining_metadata"] = remaining;
-    }
-    co_return http::json_response(answer);
-}
-
-}  // namespace
 
 Result<RebalanceOptions> read_rebalance_options(const Json::Value& root) {
     if (!root.isObject()) {

@@ -18,6 +18,8 @@ constexpr std::size_t kLargestRebalance = std::size_t{4} << 20U;
 // Of a request's body, whose other members are those of all operations. Errors: invalid.
 Result<RebalanceOptions> read_rebalance_options(const Json::Value& root);
 
+Json::Value rebalance_answer(const RebalancePlan& plan, const ClusterView& view, Moment moment);
+
 ApiOperation make_rebalance_plan_row(ApiParts& parts);
 
 }  // namespace ballast::coordinator

@@ -20,6 +20,7 @@
 #include "coordinator/api/operation_requests.hpp"
 #include "coordinator/api/operation_routes.hpp"
 #include "coordinator/api/page_routes.hpp"
+#include "coordinator/api/preview_routes.hpp"
 #include "coordinator/api/revision_routes.hpp"
 #include "coordinator/api/route_guards.hpp"
 #include "coordinator/api/setting_routes.hpp"
@@ -28,6 +29,8 @@
 #include "coordinator/operations/stalls.hpp"
 #include "coordinator/plan/changes/birth.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/preview/plan_previews.hpp"
+#include "coordinator/reconcile/gate/gate_preview.hpp"
 #include "coordinator/reconcile/gate/version_change.hpp"
 #include "coordinator/reconcile/recovery_plan.hpp"
 
@@ -182,8 +185,14 @@ net::awaitable<Response> post_roll_plan(ApiParts& parts, Request request) {
     }
     co_await parts.catch_up();
     const auto view = parts.view();
-    co_return view ? http::json_response(plan_answer(*view, now_of(parts), *options, *upgrade))
-                   : no_view();
+    if (!view) {
+        co_return no_view();
+    }
+    auto answer = plan_answer(*view, now_of(parts), *options, *upgrade);
+    auto preview = roll_preview(answer);
+    add_obstacles(parts, asked_by(request.peer, {.kind = OperationKind::roll, .options = *options}),
+                  request.body, preview);
+    co_return preview_response(preview, std::move(answer));
 }
 
 net::awaitable<Response> post_login_link(ApiParts& parts, Request request) {
@@ -417,9 +426,10 @@ std::vector<ApiOperation> make_api_operations(ApiParts& parts) {
         text_metrics(parts),
         healthz(parts),
     };
-    for (const auto rows : {make_operation_rows, make_document_rows, make_revision_rows,
-                            make_setting_rows, make_admin_rows, make_log_rows, make_usage_rows,
-                            make_client_load_rows, make_node_rows, make_maintenance_rows}) {
+    for (const auto rows :
+         {make_operation_rows, make_document_rows, make_revision_rows, make_setting_rows,
+          make_admin_rows, make_log_rows, make_usage_rows, make_client_load_rows, make_node_rows,
+          make_maintenance_rows, make_preview_rows}) {
         std::ranges::move(rows(parts), std::back_inserter(operations));
     }
     operations.push_back(get("/openapi.json", {}, "getDocument",

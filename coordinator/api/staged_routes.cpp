@@ -2,10 +2,12 @@
 
 #include <json/json.h>
 
+#include <fmt/format.h>
 #include <algorithm>
 #include <array>
 #include <utility>
 
+#include "common/base/advice.hpp"
 #include "common/base/json.hpp"
 #include "common/http/envelope.hpp"
 #include "coordinator/api/api_row.hpp"
@@ -13,6 +15,11 @@
 #include "coordinator/api/operation_routes.hpp"
 #include "coordinator/api/rebalance_routes.hpp"
 #include "coordinator/operations/kinds.hpp"
+#include "coordinator/plan/changes/migration.hpp"
+#include "coordinator/preview/plan_previews.hpp"
+#include "coordinator/reconcile/gate/gate_preview.hpp"
+#include "coordinator/reconcile/gate/migration_gate.hpp"
+#include "coordinator/reconcile/gate/rebalance_gate.hpp"
 #include "coordinator/reconcile/gate/staged_gate.hpp"
 #include "coordinator/reconcile/reconcile.hpp"
 
@@ -34,6 +41,7 @@ Json::Value staged_plan_value(OperationKind kind, const StagedPlan& plan, const 
     if (refusal) {
         out["refusal"]["code"] = refusal->code.empty() ? "REFUSED" : refusal->code;
         out["refusal"]["message"] = refusal->message;
+        out["refusal"]["option"] = advised_member(*refusal);
         return out;
     }
     if (!plan.irreversible.empty()) {
@@ -55,16 +63,86 @@ net::awaitable<http::Response> post_staged_plan(ApiParts& parts, http::Request r
     if (!has_stages(kind)) {
         co_return http::error_response(422, "INVALID", "/kind: must be " + kind_names(true));
     }
-    const auto plan = co_await plan_staged(parts, *wanted, std::move(request.body));
-    if (!plan) {
-        co_return refusal_response({.error = plan.error()});
+    wanted->is_session = request.peer.is_session;
+    const auto answer = co_await staged_plan_answer(parts, *std::move(wanted), request.body);
+    co_return answer ? http::json_response(*answer) : refusal_response({.error = answer.error()});
+}
+
+net::awaitable<void> add_migration(ApiParts& parts, MigrationGoal goal, Preview& preview) {
+    const auto present = co_await parts.document();
+    if (!present) {
+        preview.refuse(present.error());
+        co_return;
     }
-    wanted->staged = Staged{.goal = plan->prepared.goal, .stages = {}};
-    co_return http::json_response(
-        staged_plan_value(kind, *plan, parts.operations.book().obstacle_to(*wanted)));
+    PreviewTable phases{{"Phase of the migration"}};
+    for (const auto* const phase : plan_migration(*present, *parts.view(), goal).phases) {
+        phases.rows.push_back({std::string(phase->what)});
+    }
+    if (!phases.rows.empty()) {
+        preview.tables.push_back(std::move(phases));
+    }
+    if (goal == MigrationGoal::finalize) {
+        if (const auto compared = co_await compare_migrated_metadata(parts)) {
+            (compared->differences == 0 ? preview.notes : preview.warnings)
+                .push_back(compared->summary);
+        }
+    }
+}
+
+// The sentence says what the operation is for, where its stages do not.
+void add_purpose(OperationKind kind, const Goal& goal, Preview& preview) {
+    if (kind == OperationKind::replace_node) {
+        preview.object = goal.nodes.front();
+        preview.summary.push_back(fmt::format(
+            "This replaces {} after it has lost a disk. It erases nothing: the node keeps what is "
+            "on its disks, and copies what is missing from the other nodes.",
+            preview.object));
+    } else if (kind == OperationKind::empty_log_dir) {
+        preview.object = "log directory " + goal.log_dir;
+    } else if (kind == OperationKind::rotate_ca) {
+        preview.summary.push_back(
+            goal.step == "trust"
+                ? "This is step 1 of 3. Afterwards, add the new CA to the clients' truststores."
+            : goal.step == "sign"
+                ? "This is step 2 of 3. Afterwards, reissue the client certificates."
+                : "This is step 3 of 3.");
+        if (goal.step == "sign") {
+            preview.warnings.emplace_back(
+                "clients that do not trust the new CA yet can no longer connect");
+        }
+    }
 }
 
 }  // namespace
+
+net::awaitable<Result<Json::Value>> staged_plan_answer(ApiParts& parts, OperationRequest wanted,
+                                                       std::string body) {
+    const auto kind = wanted.work.kind;
+    CO_TRY(const auto plan, co_await plan_staged(parts, wanted, body));
+    const auto& goal = plan.prepared.goal;
+    wanted.staged = Staged{.goal = goal, .stages = {}};
+    auto answer = staged_plan_value(kind, plan, parts.operations.book().obstacle_to(wanted));
+    auto preview = staged_preview(answer);
+    if (!plan.prepared.refusal) {
+        add_purpose(kind, goal, preview);
+        if (const auto to = parse_migration_goal(goal.step);
+            to && kind == OperationKind::kraft_migration) {
+            co_await add_migration(parts, *to, preview);
+        }
+    }
+    if (plan.moves && !plan.prepared.refusal) {
+        auto moves = rebalance_answer(*plan.moves, *parts.view(),
+                                      {parts.clock.steady(), parts.clock.wall()});
+        if (const auto remaining = co_await warn_about_log_dir(parts, goal.log_dir);
+            !remaining.empty()) {
+            moves["remaining_metadata"] = remaining;
+        }
+        preview.append(rebalance_preview(moves));
+    }
+    add_obstacles(parts, wanted, body, preview);
+    answer["preview"] = to_json_value(preview);
+    co_return answer;
+}
 
 ApiOperation make_staged_plan_row(ApiParts& parts) {
     auto row = api_row(parts, "POST", "/v1/plan/operation", post_staged_plan, "planOperation",

@@ -9,6 +9,11 @@
 
 namespace ballast::coordinator {
 
+// The answer of that row, for the request in `body`.
+boost::asio::awaitable<Result<Json::Value>> staged_plan_answer(ApiParts& parts,
+                                                               OperationRequest wanted,
+                                                               std::string body);
+
 ApiOperation make_staged_plan_row(ApiParts& parts);
 
 }  // namespace ballast::coordinator

@@ -81,7 +81,11 @@ class AclEffects {
                             resource_of(acl), why));
         } else if (acl.name != "*" && acl.name.ends_with('*')) {
             add(EffectKind::warning, acl,
-                fmt::format("the '*' in '{}' is not a wildcard; use --prefix without it",
+                fmt::format("the '*' in '{}' is not a wildcard; make the name a prefix without it",
+                            acl.name));
+        } else if (has_padding(acl.name)) {
+            add(EffectKind::warning, acl,
+                fmt::format("'{}' begins or ends with a blank, and a client must match it exactly",
                             acl.name));
         }
         if (rights_.closes(acl)) {

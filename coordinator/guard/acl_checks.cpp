@@ -8,6 +8,7 @@
 #include <array>
 
 #include "common/base/kafka_names.hpp"
+#include "common/base/setting_value.hpp"
 #include "common/base/text.hpp"
 #include "common/document/listeners.hpp"
 #include "common/kafka/features.hpp"
@@ -177,22 +178,45 @@ std::string acl_host(const std::string& host) {
                : text;
 }
 
-std::string why_acl_never_matches(const Acl& acl, int metadata_version) {
-    if (acl.principal.ends_with(':') || acl.principal.starts_with(':')) {
-        return fmt::format("'{}' is not a principal; write one like User:alice", acl.principal);
+bool has_padding(std::string_view name) {
+    constexpr std::string_view kNoBreakSpace = "\u00A0";
+    return java_trim(name) != name || name.starts_with(kNoBreakSpace) ||
+           name.ends_with(kNoBreakSpace);
+}
+
+std::string why_resource_never_matches(const Acl& acl) {
+    if (kind_of(acl) != "topic" || is_wildcard(acl) ||
+        is_topic_name(is_prefixed(acl) && acl.name.size() < 3 ? acl.name + "x" : acl.name)) {
+        return {};
     }
-    const auto kind = kind_of(acl);
+    return fmt::format("no topic can {} '{}'; {}", is_prefixed(acl) ? "begin with" : "be named",
+                       acl.name,
+                       acl.name.contains('*')
+                           ? "use the name '*' for all topics, or a prefix without '*'"
+                           : "a name has only letters, digits, '.', '_' and '-', and each topic "
+                             "needs an ACL of its own");
+}
+
+std::string why_names_never_match(const Acl& acl) {
+    const auto colon = acl.principal.find(':');
+    if (acl.principal.ends_with(':') || colon == 0 || has_padding(acl.principal.substr(0, colon)) ||
+        has_padding(acl.principal.substr(colon + 1))) {
+        return fmt::format(
+            "'{}' is not a principal; write one like User:alice, without blanks "
+            "around its name",
+            acl.principal);
+    }
+    return why_resource_never_matches(acl);
+}
+
+std::string why_acl_never_matches(const Acl& acl, int metadata_version) {
     if (is_prefixed(acl) && acl.name == "*") {
         return fmt::format(
-            "'*' is not a wildcard in a prefix; for every {0} use --{0} '*' without "
-            "--prefix",
-            kind);
+            "'*' is not a wildcard in a prefix; for every {}, use '*' as the whole name",
+            kind_of(acl));
     }
-    if (kind == "topic" && acl.name != "*" && acl.name.contains('*')) {
-        return fmt::format(
-            "no topic can be named '{}'; use --topic '*' for all topics, or --prefix with the "
-            "beginning of their names",
-            acl.name);
+    if (auto why = why_names_never_match(acl); !why.empty()) {
+        return why;
     }
     return why_host_never_matches(acl.host, metadata_version);
 }

@@ -4,6 +4,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "common/document/document.hpp"
@@ -21,6 +22,13 @@ bool covers(const kafka::Acl& present, const kafka::Acl& added);
 // Whether the host of one ACL includes that of another. Each is "*", an address or a range.
 bool covers_host(const std::string& wider, const std::string& narrower);
 
+// Whether the name begins or ends with white space, as a pasted one often does.
+bool has_padding(std::string_view name);
+
+// Why no request can have the ACL's resource; empty where one can.
+std::string why_resource_never_matches(const kafka::Acl& acl);
+// The same for its principal or its resource.
+std::string why_names_never_match(const kafka::Acl& acl);
 // Why the ACL can never match a request; empty where it can.
 std::string why_acl_never_matches(const kafka::Acl& acl, int metadata_version);
 

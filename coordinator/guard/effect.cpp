@@ -22,11 +22,11 @@ bool is_covered(const Effect& effect, const Consent& consent) {
                : consent.loss || is_named;
 }
 
-std::string_view how_to_confirm(const Effect& effect, const Consent& consent) {
+const char* how_to_confirm(const Effect& effect, const Consent& consent) {
     if (effect.kind == EffectKind::weakens_security) {
-        return "to accept that, add its ID from the preview to accept_effects";
+        return "to accept that, confirm it with {accept_effects} after a preview";
     }
-    return consent.effects.empty() ? "set accept_loss to true to change it anyway"
+    return consent.effects.empty() ? "to change it anyway, use {accept_loss}"
                                    : "it has changed since the preview, so review the change again";
 }
 
@@ -73,13 +73,14 @@ Result<void> check_consent(const Effects& effects, const Consent& consent) {
         return refuse_session("weaken security (" + first.message + ")");
     }
     const bool loses = first.kind == EffectKind::loses_records;
-    return fail(
-        ErrorKind::refused,
-        fmt::format("not confirmed: {} was not changed, because {}; {}", first.object,
-                    loses ? fmt::format("this may lose records ({}: {})", first.key, first.message)
-                          : first.message,
-                    how_to_confirm(first, consent)),
-        "NOT_CONFIRMED");
+    return std::unexpected(
+        Error{.kind = ErrorKind::refused,
+              .message = fmt::format(
+                  "not confirmed: {} was not changed, because {}", first.object,
+                  loses ? fmt::format("this may lose records ({}: {})", first.key, first.message)
+                        : first.message),
+              .code = "NOT_CONFIRMED",
+              .advice = how_to_confirm(first, consent)});
 }
 
 Result<void> check_session_limits(const OperationRisks& risks) {

@@ -4,8 +4,10 @@
 
 #include <algorithm>
 
+#include "common/base/advice.hpp"
 #include "common/base/text.hpp"
 #include "common/document/declarations.hpp"
+#include "coordinator/guard/acl_checks.hpp"
 
 namespace ballast {
 
@@ -22,9 +24,10 @@ Result<kafka::AlterClientQuotas> quota_request(const QuotaSetOptions& options) {
         }
     }
     if (request.entity.empty()) {
-        return fail(ErrorKind::invalid,
-                    "specify whose quota to set with --user, --client, both, or --ip; '<default>' "
-                    "applies to every client that has no quota of its own");
+        return std::unexpected(
+            with_advice({ErrorKind::invalid, "specify whose quota to set", {}},
+                        "use {user}, {client}, both, or {ip}; '<default>' applies to every client "
+                        "that has no quota of its own"));
     }
     for (const auto& word : options.quotas) {
         const auto equals = word.find('=');
@@ -62,6 +65,17 @@ kafka::QuotaEntity without_principal_type(kafka::QuotaEntity entity) {
     return entity;
 }
 
+std::string why_quota_never_matches(const kafka::AlterClientQuotas& change) {
+    const auto user = change.entity.find("user");
+    if (user == change.entity.end() || !user->second || !has_padding(*user->second) ||
+        std::ranges::none_of(change.changes,
+                             [](const auto& one) { return one.value.has_value(); })) {
+        return {};
+    }
+    return fmt::format("no user can be named '{}'; remove the blanks around the name",
+                       *user->second);
+}
+
 std::vector<std::string> quota_warnings(const kafka::AlterClientQuotas& change) {
     std::vector<std::string> warnings;
     if (std::ranges::none_of(change.changes,
@@ -75,6 +89,10 @@ std::vector<std::string> quota_warnings(const kafka::AlterClientQuotas& change) 
                 fmt::format("the '*' in the quota for the {} '{}' is not a wildcard; '{}' applies "
                             "to all that have no quota of their own",
                             type, text, kEveryOther));
+        } else if (has_padding(text)) {
+            warnings.push_back(fmt::format(
+                "the {} '{}' begins or ends with a blank, and a client must match it exactly", type,
+                text));
         } else if (type == "user" && to_lower(text).starts_with("user:")) {
             warnings.push_back(fmt::format(
                 "the quota for the user '{}' limits nobody: a quota takes the name without User:",
@@ -88,20 +106,24 @@ std::string describe_quota_change(const kafka::AlterClientQuotas& change) {
     return describe_quota_change(quota_change_json(change));
 }
 
-std::string describe_quota_change(const Json::Value& json) {
+std::string describe_quota_entity(const Json::Value& json) {
     std::vector<std::string> entity;
     for (const auto& type : kQuotaTypes) {
         if (const auto& name = json[std::string(type.option)]; !name.isNull()) {
             entity.push_back(fmt::format("{} {}", type.option, name.asString()));
         }
     }
+    return join(entity, ", ");
+}
+
+std::string describe_quota_change(const Json::Value& json) {
     std::vector<std::string> quotas;
     for (const auto& name : json["quotas"].getMemberNames()) {
         const auto& value = json["quotas"][name];
         quotas.push_back(value.isNull() ? "remove " + name
                                         : fmt::format("set {}={}", name, value.asDouble()));
     }
-    return join(entity, ", ") + ": " + join(quotas, ", ");
+    return describe_quota_entity(json) + ": " + join(quotas, ", ");
 }
 
 Json::Value quota_change_json(const kafka::AlterClientQuotas& change) {

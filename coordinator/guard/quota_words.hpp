@@ -29,9 +29,13 @@ std::string describe_quota_change(const kafka::AlterClientQuotas& change);
 Json::Value quota_change_json(const kafka::AlterClientQuotas& change);
 // The same text, from the result of quota_change_json().
 std::string describe_quota_change(const Json::Value& json);
+// Only the part before the colon.
+std::string describe_quota_entity(const Json::Value& json);
 
 // ACLs name a user as User:alice, but Kafka would take that for the whole name of a quota's user.
 kafka::QuotaEntity without_principal_type(kafka::QuotaEntity entity);
+// Why the change sets a limit that no client can get; empty for any other change.
+std::string why_quota_never_matches(const kafka::AlterClientQuotas& change);
 // Returns warnings about names that probably match no client.
 std::vector<std::string> quota_warnings(const kafka::AlterClientQuotas& change);
 

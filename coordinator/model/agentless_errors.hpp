@@ -13,11 +13,16 @@ inline std::unexpected<Error> needs_agents() {
         "NEEDS_AGENTS");
 }
 
+inline constexpr const char* kReadOnly = "READ_ONLY";
+// Kafka validates a change with the request that makes it, which such a cluster never gets.
+inline constexpr const char* kNotValidated =
+    "Kafka has not validated this change, because the cluster is attached read-only";
+
 inline std::unexpected<Error> attached_read_only() {
     return fail(ErrorKind::refused,
                 "the cluster is attached read-only; run `ballast attach NAME --allow-changes` to "
                 "permit changes",
-                "READ_ONLY");
+                kReadOnly);
 }
 
 }  // namespace ballast

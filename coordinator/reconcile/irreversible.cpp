@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "common/base/advice.hpp"
 #include "common/base/text.hpp"
 #include "common/document/members.hpp"
 #include "common/document/migration.hpp"
@@ -47,10 +48,9 @@ Result<void> check_reversible_or_accepted(const OperationRequest& request,
         return {};
     }
     effect.pop_back();
-    return fail(ErrorKind::refused,
-                "this change cannot be undone (" + effect +
-                    "); set /accept_irreversible to true to confirm it",
-                "IRREVERSIBLE");
+    return std::unexpected(lifted_by(
+        {ErrorKind::refused, "this change cannot be undone (" + effect + ")", "IRREVERSIBLE"},
+        "accept_irreversible"));
 }
 
 }  // namespace ballast::coordinator

@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "common/base/advice.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/roles.hpp"
 #include "coordinator/operations/drains/drained_brokers.hpp"
@@ -142,7 +143,11 @@ class Reconciler {
     net::awaitable<Result<ActionReport>> act(const Operation& operation, const Action& action) {
         if (action.child) {
             const auto begun = co_await begin_operation(parts_, *action.child, Asker::cluster);
-            co_return begun ? Result<ActionReport>() : std::unexpected(to_error(begun.error()));
+            if (begun) {
+                co_return Result<ActionReport>();
+            }
+            const auto error = to_error(begun.error());  // The journal stores only its message.
+            co_return fail(error.kind, message_with_flags(error), error.code);
         }
         if (action.name == kPauseChild || action.name == kCancelChild) {
             const auto event =

@@ -116,7 +116,7 @@ TEST_F(Apply, ANewDirectoryOfEachBrokerGetsItsPart) {
     const auto applied = apply("kafka.storage.dirs=[data, more]");
     ASSERT_EQ(applied.exit_code, 0) << applied.out << applied.err;
     EXPECT_THAT(cluster().ballast("rebalance", {"--disks", "--dry-run"}).out,
-                HasSubstr("kafka-2: full-"));
+                ::testing::ContainsRegex("kafka-2 +full-"));
     const auto limits = [] {
         return cluster()
             .ballast("kafka", {"configs", "--describe", "--entity-type", "brokers"})

@@ -11,8 +11,8 @@ import sys
 INCLUDE = re.compile(r'^\s*#\s*include\s+[<"]([^>"]+)[>"]')
 
 # A directory of coordinator/ may include only itself and those before it.
-LAYERS = ["contract", "model", "state", "pki", "credentials", "guard|inventory", "plan", "agents", "operations", "store", "direct",
-          "platform", "admin", "mirror", "upkeep", "reconcile", "usage", "web", "api", "doctor", "host|import", "cli"]
+LAYERS = ["contract", "model", "state", "pki", "credentials", "guard|inventory", "preview", "plan", "agents", "operations", "store",
+          "direct", "platform", "admin", "mirror", "upkeep", "reconcile", "usage", "web", "api", "doctor", "host|import", "cli"]
 
 # (files, what they may not include, except for files, why)
 INCLUDES = [

@@ -14,6 +14,8 @@
 #include "coordinator/guard/acl_words.hpp"
 #include "coordinator/guard/quota_words.hpp"
 #include "coordinator/inventory/temporary_quota.hpp"
+#include "coordinator/preview/plan_previews.hpp"
+#include "coordinator/state/cluster_folder.hpp"
 
 namespace ballast {
 namespace {
@@ -25,6 +27,11 @@ using kafka::ApiKey;
 Result<std::vector<Acl>> present_acls(const AdminCluster& cluster) {
     TRY(auto acls, ask_kafka(cluster, ApiKey::describe_acls, kafka::encode_describe_acls(),
                              kafka::decode_describe_acls));
+    if (!acls && is_attached(cluster.folder)) {
+        return fail(ErrorKind::refused,
+                    "authorization is not enabled, so the brokers allow every request; ACLs need "
+                    "authorizer.class.name in their configuration");
+    }
     if (!acls) {
         return fail(ErrorKind::refused,
                     "authorization is not enabled, so the brokers allow every request; run "
@@ -80,6 +87,9 @@ Result<AdminAnswer> change_acls(const AdminCluster& cluster, const AdminRequest&
     AdminAnswer answer;
     answer.body[verb] = acls_json(acls);
     add_effects(answer.body, effects);
+    if (!applies) {
+        answer.body["preview"] = to_json_value(acl_preview(answer.body));
+    }
     answer.event = applies ? fmt::format("{} ACLs: {}", verb, join(described, "; ")) : "";
     return answer;
 }
@@ -173,13 +183,14 @@ Result<kafka::AlterClientQuotas> requested_quotas(const Json::Value& body) {
     }
     for (const auto& name : quotas.getMemberNames()) {
         const auto& value = quotas[name];
-        if (!value.isNull() && !value.isNumeric()) {
-            return fail(
-                ErrorKind::invalid,
-                fmt::format("/quotas/{}: expected a number, or null to remove the quota", name));
+        if (!value.isNull() && !value.isNumeric() && (!value.isString() || value == "")) {
+            return fail(ErrorKind::invalid,
+                        fmt::format("/quotas/{}: expected a number, a rate such as \"10MB/s\", or "
+                                    "null to remove the quota",
+                                    name));
         }
-        options.quotas.push_back(value.isNull() ? name + "="
-                                                : fmt::format("{}={}", name, value.asDouble()));
+        options.quotas.push_back(
+            name + "=" + (value.isNumeric() ? fmt::to_string(value.asDouble()) : value.asString()));
     }
     return quota_request(options);
 }
@@ -203,6 +214,9 @@ Result<kafka::QuotaEntity> entity_meant(const AdminCluster& cluster,
 Result<AdminAnswer> set_quotas(const AdminCluster& cluster, const AdminRequest& request) {
     TRY(auto change, requested_quotas(request.body));
     TRY(change.entity, entity_meant(cluster, change));
+    if (auto why = why_quota_never_matches(change); !why.empty()) {
+        return fail(ErrorKind::invalid, std::move(why));
+    }
     ClusterKafka kafka(cluster);
     TRY(const auto effects, make_requested_changes(cluster, kafka, request, {.quotas = {change}},
                                                    change.validate_only));
@@ -217,7 +231,9 @@ Result<AdminAnswer> set_quotas(const AdminCluster& cluster, const AdminRequest& 
                 fmt::format("/{} is null, so the change applies to {}", member, all));
         }
     }
-    if (!change.validate_only) {
+    if (change.validate_only) {
+        answer.body["preview"] = to_json_value(quota_preview(answer.body));
+    } else {
         answer.event = "changed the quota for " + describe_quota_change(change);
     }
     return answer;

@@ -3,7 +3,9 @@
 #include <fmt/format.h>
 
 #include "coordinator/admin/declared/declared_values.hpp"
+#include "coordinator/guard/acl_checks.hpp"
 #include "coordinator/guard/acl_words.hpp"
+#include "coordinator/guard/quota_words.hpp"
 
 namespace ballast {
 namespace {
@@ -38,6 +40,16 @@ void plan_acls(DeclaredAcls acls, const Inventory& present, const AppliedRecord&
     }
     plan.acls.present.assign(present.acls->begin(), present.acls->end());
     std::ranges::set_difference(acls.wanted, *present.acls, std::back_inserter(plan.acls.added));
+    // A file that was applied with such an ACL keeps working.
+    std::erase_if(plan.acls.added, [&](const kafka::Acl& acl) {
+        const auto why = why_names_never_match(acl);
+        if (why.empty() || (applied.acls && applied.acls->contains(acl))) {
+            return false;
+        }
+        report.refused.push_back(fmt::format("the ACL \"{}\": {}", describe_acl(acl), why));
+        plan.applied.acls->erase(acl);
+        return true;
+    });
     report.has_all_acls = plan.acls.added.empty();
     for (const auto& acl : *present.acls) {
         if (acls.wanted.contains(acl)) {
@@ -98,7 +110,11 @@ void plan_quota(const document::DeclaredQuota& quota, const Inventory& present,
             change.changes.push_back({.name = name, .value = wanted});
         }
     }
-    if (!change.changes.empty()) {
+    if (const auto why = why_quota_never_matches(change);
+        !why.empty() && now.empty() && !record.objects.quotas.contains(*entity)) {
+        report.refused.push_back("a quota: " + why);
+        plan.applied.quotas.erase(*entity);
+    } else if (!change.changes.empty()) {
         plan.quotas.push_back(std::move(change));
     }
 }

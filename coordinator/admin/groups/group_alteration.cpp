@@ -10,6 +10,7 @@
 #include "coordinator/admin/cluster_kafka.hpp"
 #include "coordinator/admin/guarded_request.hpp"
 #include "coordinator/admin/topics/topic_json.hpp"
+#include "coordinator/preview/plan_previews.hpp"
 
 namespace ballast {
 namespace {
@@ -59,6 +60,9 @@ Result<AdminAnswer> alter_group(const AdminCluster& cluster, const AdminRequest&
         }
     }
     add_effects(answer.body, effects);
+    if (!Applies) {
+        answer.body["preview"] = to_json_value(alteration_preview(answer.body));
+    }
     if (does) {
         answer.event =
             fmt::format("altered group {}: {}", group, join(describe_group_change(change), ", "));

@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 
+#include "common/base/advice.hpp"
 #include "common/base/collect.hpp"
 #include "common/base/display_width.hpp"
 #include "common/base/plural.hpp"
@@ -242,10 +243,11 @@ Result<std::vector<OffsetMove>> plan_reset(AskedBrokers& brokers, const Group& g
                                            const ResetTarget& target) {
     TRY(auto partitions, chosen(brokers, group, topics.empty() ? consumed_topics(group) : topics));
     if (partitions.empty()) {
-        return fail(
-            ErrorKind::not_found,
-            fmt::format("the group '{}' has no committed offsets; specify the topics with --topic",
-                        group.name));
+        return std::unexpected(
+            with_advice({ErrorKind::not_found,
+                         fmt::format("the group '{}' has no committed offsets", group.name),
+                         {}},
+                        "specify the topics with {topics}"));
     }
     const bool is_by_time = target.to == ResetTarget::To::time;
     TRY(auto ranges, read_log_ranges(brokers, partitions,

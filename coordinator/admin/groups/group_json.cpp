@@ -110,6 +110,9 @@ Json::Value reset_json(const std::string& group, const std::vector<OffsetMove>& 
             entry["from_in_log"] = Json::Int64{*move.from_in_log};
         }
         out["partitions"].append(std::move(entry));
+        if (move.passed_over > 0) {
+            out["passed_over"] = out["passed_over"].asInt64() + move.passed_over;
+        }
     }
     return out;
 }

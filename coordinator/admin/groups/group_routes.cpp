@@ -7,6 +7,7 @@
 #include <set>
 #include <utility>
 
+#include "common/base/advice.hpp"
 #include "common/base/json.hpp"
 #include "common/base/json_null.hpp"
 #include "common/base/plural.hpp"
@@ -20,6 +21,7 @@
 #include "coordinator/admin/groups/group_reader.hpp"
 #include "coordinator/admin/guarded_request.hpp"
 #include "coordinator/admin/topics/producer_routes.hpp"
+#include "coordinator/preview/plan_previews.hpp"
 
 namespace ballast {
 namespace {
@@ -141,12 +143,12 @@ Result<Group> group_to_reset(GroupReader& reader, const JsonView& body, bool com
     }
     TRY(auto group, may_create&& commits ? reader.locate_for_commit(name) : reader.locate(name));
     if (group.state == kDead && !may_create) {
-        return fail(
-            ErrorKind::not_found,
-            fmt::format(
-                "there is no group '{}'; run `ballast group list` to see all groups, or add "
-                "--create (`create` in a request) to set the offsets of a new group",
-                name));
+        return std::unexpected(with_advice(
+            {ErrorKind::not_found,
+             fmt::format("there is no group '{}'; run `ballast group list` to see all groups",
+                         name),
+             {}},
+            "use {create} to set the offsets of a new group"));
     }
     TRY_VOID(check_without_members(group, "reset"));
     return group;
@@ -198,6 +200,7 @@ Result<AdminAnswer> plan_group_reset(const AdminCluster& cluster, const AdminReq
     for (const auto& warning : timestamp_warnings(moves)) {
         answer.body["warnings"].append(warning);
     }
+    answer.body["preview"] = to_json_value(reset_preview(answer.body));
     return answer;
 }
 
@@ -233,7 +236,15 @@ Result<AdminAnswer> plan_group_deletion(const AdminCluster& cluster, const Admin
     TRY(const auto name, body.string("group"));
     GroupReader reader(broker_agents(cluster), kGroupLimit);
     TRY(const auto group, group_to_delete(reader, name));
-    return AdminAnswer{.body = deletion_json(group, false)};
+    AdminAnswer answer{.body = deletion_json(group, false)};
+    auto preview = group_deletion_preview(answer.body);
+    if (const auto lag = lag_of(group); lag.unknown || lag.records.value_or(0) > 0) {
+        preview.losses.push_back(fmt::format(
+            "the group has not read {}, which a consumer that starts at the end never reads",
+            lag.unknown ? "an unknown number of records" : counted(*lag.records, "record")));
+    }
+    answer.body["preview"] = to_json_value(preview);
+    return answer;
 }
 
 Result<AdminAnswer> remove_group(const AdminCluster& cluster, const AdminRequest& request) {

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "common/base/advice.hpp"
 #include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/plan/finding.hpp"
@@ -23,9 +24,8 @@ Result<ResetTopic> parse_reset_topic(std::string_view text) {
         if (!number || *number < 0 || *number > kMost) {
             return fail(
                 ErrorKind::invalid,
-                fmt::format(
-                    "--topic {}: '{}' is not a partition number; use the form orders or orders:0,2",
-                    text, part));
+                fmt::format("{}: '{}' is not a partition number; use the form orders or orders:0,2",
+                            text, part));
         }
         topic.partitions.push_back(static_cast<std::int32_t>(*number));
     }
@@ -52,13 +52,14 @@ Result<OffsetMove> plan_move(const GroupPartition& partition, const ResetTarget&
             break;
         case ResetTarget::To::shift:
             if (!move.from) {
-                return fail(
-                    ErrorKind::invalid,
-                    fmt::format(
-                        "the group has no committed offset in {}-{}, so there is nothing to shift; "
-                        "name the other partitions with --topic TOPIC:0,2, and use an absolute "
-                        "target such as --to-earliest for that one",
-                        move.topic, move.partition));
+                return std::unexpected(with_advice(
+                    {ErrorKind::invalid,
+                     fmt::format("the group has no committed offset in {}-{}, so there is nothing "
+                                 "to shift",
+                                 move.topic, move.partition),
+                     {}},
+                    "name the other partitions in {topics}, as in orders:0,2, and reset that one "
+                    "to an absolute target"));
             }
             // A larger shift would end past the log too, and could overflow.
             move.to = *move.from + std::min(target.number, std::max(range.begin, range.end));
@@ -68,6 +69,7 @@ Result<OffsetMove> plan_move(const GroupPartition& partition, const ResetTarget&
         return std::clamp(offset, range.begin, std::max(range.begin, range.end));
     };
     move.to = within_log(move.to);
+    move.passed_over = move.from ? 0 : move.to - range.begin;
     if (move.from && within_log(*move.from) != *move.from) {
         move.from_in_log = within_log(*move.from);
     }
@@ -95,7 +97,7 @@ std::vector<std::string> timestamp_warnings(const std::vector<OffsetMove>& moves
             fmt::format("records without a timestamp come just before that time in {}; their age "
                         "is unknown, so the group "
                         "reads them too, and the whole partition if they are too many to check. To "
-                        "choose another position, use --to-offset",
+                        "choose another position, reset to an offset",
                         words(found)));
     }
     if (const auto& unread = partitions[EarlierRecords::not_checked]; unread.count > 0) {

@@ -49,6 +49,7 @@ struct OffsetMove {
     // If `from` is outside the log, this is the nearest offset within it.
     std::optional<std::int64_t> from_in_log = {};
     EarlierRecords earlier = EarlierRecords::older;
+    std::int64_t passed_over = 0;  // Without `from`, the log has so many offsets before `to`.
 
     std::int64_t distance() const { return to - from_in_log.value_or(from.value_or(to)); }
     bool operator==(const OffsetMove&) const = default;

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 #include <ranges>
+#include <set>
+#include <tuple>
 #include <utility>
 
 #include "common/base/collect.hpp"
@@ -12,6 +14,7 @@
 #include "common/document/secrets.hpp"
 #include "coordinator/admin/groups/group_alteration.hpp"
 #include "coordinator/admin/topics/refusals.hpp"
+#include "coordinator/guard/acl_checks.hpp"
 #include "coordinator/guard/acl_words.hpp"
 #include "coordinator/guard/quota_words.hpp"
 
@@ -70,7 +73,6 @@ Result<ChangeSet> import_change_set(KafkaAdmin& kafka, const coordinator::Invent
                 plan_group_change(name, settings[name], {{}, wanted.config, wanted.unset}));
         }
     }
-    // ACLs without effect are imported too, since an export has to restore what the cluster had.
     if (!changes.new_acls.empty() || !changes.old_acls.empty()) {
         set.acls.push_back({.added = changes.new_acls,
                             .removed = changes.old_acls,
@@ -79,6 +81,36 @@ Result<ChangeSet> import_change_set(KafkaAdmin& kafka, const coordinator::Invent
                             .source = guard::AclSource::import});
     }
     return set;
+}
+
+void leave_out_unmatchable(coordinator::InventoryChanges& changes,
+                           const coordinator::Inventory& wanted) {
+    const auto resource = [](const kafka::Acl& acl) {
+        return std::tuple(acl.resource, acl.pattern, acl.name);
+    };
+    std::set<decltype(resource({}))> closed;
+    for (const auto& acl : wanted.acls.value_or(std::set<kafka::Acl>())) {
+        if (why_names_never_match(acl).empty()) {
+            closed.insert(resource(acl));
+        }
+    }
+    std::erase_if(changes.new_acls, [&](const kafka::Acl& acl) {
+        const auto why = why_names_never_match(acl);
+        if (why.empty() || (why_resource_never_matches(acl).empty() &&
+                            (is_deny(acl) || !closed.contains(resource(acl))))) {
+            return false;
+        }
+        changes.left.push_back(
+            fmt::format("the ACL \"{}\" is not created: {}", describe_acl(acl), why));
+        return true;
+    });
+    std::erase_if(changes.quotas, [&](const guard::QuotaChange& quota) {
+        const auto why = why_quota_never_matches(quota);
+        if (!why.empty()) {
+            changes.left.push_back("a quota is not set: " + why);
+        }
+        return !why.empty();
+    });
 }
 
 Result<void> check_import_limits(const coordinator::InventoryChanges& changes) {

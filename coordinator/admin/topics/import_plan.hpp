@@ -18,6 +18,12 @@ namespace ballast {
 Result<ChangeSet> import_change_set(KafkaAdmin& kafka, const coordinator::Inventory& present,
                                     const coordinator::InventoryChanges& changes);
 
+// Moves the new ACLs and quotas whose names can match nothing to `left`. The only ACL of a real
+// resource stays, because it keeps allowEveryoneIfNoAclFound from opening that resource.
+// So does a deny ACL of a real resource, because an outside login can have any name.
+void leave_out_unmatchable(coordinator::InventoryChanges& changes,
+                           const coordinator::Inventory& wanted);
+
 // Checks the topics of all pages, so that a refused import has changed nothing.
 Result<void> check_import_limits(const coordinator::InventoryChanges& changes);
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 
+#include "common/base/advice.hpp"
 #include "common/kafka/canary_topic_name.hpp"
 #include "common/kafka/state_topics.hpp"
 #include "coordinator/guard/risky_settings.hpp"
@@ -107,12 +108,11 @@ std::optional<InternalTopicHarm> harm_of_default_retention(const guard::TopicCre
 }
 
 Error internal_topic_refusal(const std::string& topic, const InternalTopicHarm& harm) {
-    return {
-        ErrorKind::refused,
-        fmt::format("{} is an internal topic, and nothing was changed: if you {}, {}; to accept "
-                    "that, add --allow-internal (`allow_internal` in a request)",
-                    topic, harm.action, harm.result),
-        "INTERNAL_TOPIC"};
+    return lifted_by({ErrorKind::refused,
+                      fmt::format("{} is an internal topic, and nothing was changed: if you {}, {}",
+                                  topic, harm.action, harm.result),
+                      "INTERNAL_TOPIC"},
+                     "allow_internal");
 }
 
 }  // namespace ballast

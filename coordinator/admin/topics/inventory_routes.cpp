@@ -97,6 +97,7 @@ Result<AdminAnswer> import_or_plan(const AdminCluster& cluster, const AdminReque
     auto changes = coordinator::compare(present, wanted, prune, elr);
     std::ranges::move(skipped, std::back_inserter(changes.left));
     std::ranges::move(failed, std::back_inserter(changes.postponed));
+    leave_out_unmatchable(changes, wanted);
     TRY_VOID(check_import_limits(changes));
     const auto next = keep_import_page(changes, coordinator::text_of(request.http, "after"),
                                        kImportedTopicsPerRequest);

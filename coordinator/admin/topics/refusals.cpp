@@ -18,6 +18,7 @@ struct Reason {
     ErrorKind kind;
     std::string_view words;  // where Kafka says nothing itself
     std::string_view hint;   // the setting, or the next step
+    std::string_view advice = {};
 };
 
 // The first that fits counts.
@@ -53,11 +54,10 @@ constexpr std::array kReasons{
            {},
            ErrorKind::refused,
            "the topic already exists",
-           "`ballast topic describe` shows it, and --if-not-exists accepts an existing topic; a "
-           "pending deletion completes once all brokers with "
-           "its replicas are running"},
-    Reason{37, Deed::create, ErrorKind::invalid, "the number of partitions is invalid",
-           "without --partitions, the brokers' num.partitions applies"},
+           "a pending deletion completes once all brokers with its replicas are running",
+           "{if_not_exists} accepts an existing topic"},
+    Reason{37, Deed::create, ErrorKind::invalid, "the number of partitions is invalid", "",
+           "without {partitions}, the brokers' num.partitions applies"},
     Reason{37,
            {},
            ErrorKind::invalid,
@@ -67,8 +67,8 @@ constexpr std::array kReasons{
            {},
            ErrorKind::refused,
            "the replication factor is invalid",
-           "it cannot exceed the number of registered brokers; without --replication-factor, the "
-           "brokers' default.replication.factor applies"},
+           "it cannot exceed the number of registered brokers",
+           "without {replication_factor}, the brokers' default.replication.factor applies"},
     Reason{40,
            {},
            ErrorKind::invalid,
@@ -134,11 +134,12 @@ Error to_error(const KafkaVerdict& verdict, Deed deed, const std::string& what) 
                 code};
     }
     const bool kafkas = !verdict.message.empty() && tells_more(verdict.error);
-    return {
-        reason->kind,
-        fmt::format("{}: {}{}", what, kafkas ? std::string_view(verdict.message) : reason->words,
-                    reason->hint.empty() ? "" : fmt::format(" ({})", reason->hint)),
-        code};
+    return {.kind = reason->kind,
+            .message = fmt::format("{}: {}{}", what,
+                                   kafkas ? std::string_view(verdict.message) : reason->words,
+                                   reason->hint.empty() ? "" : fmt::format(" ({})", reason->hint)),
+            .code = code,
+            .advice = std::string(reason->advice)};
 }
 
 // In ZooKeeper mode, only Kafka's message tells a pending deletion from an existing topic.

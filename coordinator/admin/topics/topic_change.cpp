@@ -60,10 +60,7 @@ Result<TopicChange> plan_change(const TopicDescription& topic, const TopicAlterO
     }
     for (const auto& name : options.unset) {
         if (options.config.contains(name)) {
-            return fail(
-                ErrorKind::invalid,
-                fmt::format("{} is passed to both --config and --unset; use only one of them",
-                            name));
+            return fail(ErrorKind::invalid, fmt::format("{} cannot be both set and unset", name));
         }
         if (topic.config.contains(name)) {
             change.settings.push_back(

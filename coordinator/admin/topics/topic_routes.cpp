@@ -6,6 +6,7 @@
 #include <limits>
 #include <utility>
 
+#include "common/base/collect.hpp"
 #include "common/base/json.hpp"
 #include "common/base/json_array.hpp"
 #include "common/base/kafka_names.hpp"
@@ -22,7 +23,10 @@
 #include "coordinator/admin/topics/refusals.hpp"
 #include "coordinator/admin/topics/streams_readers.hpp"
 #include "coordinator/admin/topics/topic_json.hpp"
+#include "coordinator/admin/topics/topic_previews.hpp"
 #include "coordinator/admin/topics/truncation_routes.hpp"
+#include "coordinator/model/agentless_errors.hpp"
+#include "coordinator/preview/plan_previews.hpp"
 #include "coordinator/state/helm_release.hpp"
 
 namespace ballast {
@@ -165,7 +169,11 @@ Result<AdminAnswer> post_topic(const AdminCluster& cluster, const AdminRequest& 
     if (auto fits = client.check_message_limit(topic); !fits && !(may_exist && client.read(name))) {
         return std::unexpected(std::move(fits).error());
     }
-    const auto done = Applies ? client.create(approved) : client.validate(topic);
+    auto done = Applies ? client.create(approved) : client.validate(topic);
+    const bool is_unchecked = !Applies && !done && done.error().code == kReadOnly;
+    if (is_unchecked) {
+        done = {};
+    }
     if (!done && (!may_exist || !is_existing_topic(done.error()))) {
         return std::unexpected(done.error());
     }
@@ -176,11 +184,23 @@ Result<AdminAnswer> post_topic(const AdminCluster& cluster, const AdminRequest& 
     answer.body["warnings"] =
         created ? propagation_warnings(client, name, true) : Json::Value(Json::arrayValue);
     add_effects(answer.body, guard::effects_of(topic));
+    if (is_unchecked) {
+        answer.body["warnings"].append(kNotValidated);
+    }
     if (done && !internal_topic_harm({.name = name}, Deed::alter).empty()) {
         answer.body["warnings"].append(
             name +
             " is an internal topic, which is normally created on first use. It gets your "
             "settings instead");
+    }
+    if (!Applies) {
+        auto preview = creation_preview(client.brokers(), topic);
+        preview.warnings = to_vector(answer.body["warnings"], &Json::Value::asString);
+        if (!done) {
+            preview = {.object = preview.object};
+            preview.refuse(Objection{"NOTHING_TO_DO", preview.object + " already exists"});
+        }
+        answer.body["preview"] = to_json_value(preview);
     }
     return answer;
 }
@@ -236,6 +256,13 @@ Result<AdminAnswer> alter_or_plan(const AdminCluster& cluster, const AdminReques
     if (harm) {
         answer.body["warnings"].append("this is an internal topic: " + harm->result);
     }
+    if (!applies) {
+        auto preview = alteration_preview(answer.body);
+        if (!preview.losses.empty()) {
+            preview.losses = losses_with_amounts(cluster, topic, change, effects);
+        }
+        answer.body["preview"] = to_json_value(preview);
+    }
     return answer;
 }
 
@@ -245,6 +272,24 @@ Result<AdminAnswer> plan_alteration(const AdminCluster& cluster, const AdminRequ
 
 Result<AdminAnswer> post_alteration(const AdminCluster& cluster, const AdminRequest& request) {
     return alter_or_plan(cluster, request, true);
+}
+
+Result<AdminAnswer> plan_topic_deletion(const AdminCluster& cluster, const AdminRequest& request) {
+    TRY(const auto name, checked_topic_name(request.http.parameters.at("topic")));
+    const JsonView body(request.body);
+    TRY_VOID(body.only({"allow_internal"}));
+    TRY(const bool allows_internal, body.boolean_or("allow_internal", false));
+    TRY_VOID(check_topic_not_declared(cluster.folder, name));
+    TopicClient client(broker_agents(cluster), {});
+    TRY(const auto described, client.describe(name));
+    const auto& topic = described.topic;
+    if (!allows_internal) {
+        TRY_VOID(check_not_internal(topic, Deed::remove));
+    }
+    return AdminAnswer{
+        .body = json_object(
+            {{"id", topic.id.text()},
+             {"preview", to_json_value(deletion_preview(cluster, client.brokers(), described))}})};
 }
 
 Result<AdminAnswer> remove_topic(const AdminCluster& cluster, const AdminRequest& request) {
@@ -334,10 +379,15 @@ std::vector<AdminRoute> topic_routes() {
          .type = ParameterType::boolean,
          .description =
              "Also delete an internal topic. Otherwise, that is refused with `INTERNAL_TOPIC`."}};
-    for (auto* const row : {&describe, &plan, &alter, &removal}) {
+    auto plan_removal =
+        admin_route("POST", "/v1/plan/topics/{topic}/delete", plan_topic_deletion,
+                    "planTopicDeletion", "Shows the records and the groups of a topic to delete",
+                    "TopicDeletionPlan", "TopicDeletionPlanRequest");
+    plan_removal.api.route.only_reads = plan_removal.api.is_body_optional = true;
+    for (auto* const row : {&describe, &plan, &alter, &plan_removal, &removal}) {
         row->api.path = {{.name = "topic", .description = "The name of the topic."}};
     }
-    std::vector<AdminRoute> rows{list, create, check, describe, plan, alter, removal};
+    std::vector<AdminRoute> rows{list, create, check, describe, plan, alter, plan_removal, removal};
     for (auto& row : rows) {
         row.api.route.deadline = std::chrono::minutes{2};
     }

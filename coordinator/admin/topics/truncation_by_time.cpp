@@ -9,14 +9,15 @@ namespace ballast {
 namespace {
 
 std::unexpected<Error> refuse_unknown_age(const OldRecords& range, const Error& failure) {
-    return fail(
-        failure.kind == ErrorKind::invalid ? ErrorKind::refused : failure.kind,
-        fmt::format("nothing was deleted, because the age of the records is unknown: {0}-{1} could "
-                    "not be read: {2}. "
-                    "To delete the records that Kafka takes for older without reading them, use "
-                    "--partition {1} --before-offset {3}",
-                    range.topic, range.partition, failure.message, range.to),
-        "AGE_UNKNOWN");
+    return std::unexpected(Error{
+        .kind = failure.kind == ErrorKind::invalid ? ErrorKind::refused : failure.kind,
+        .message = fmt::format("nothing was deleted, because the age of the records is unknown: "
+                               "{}-{} could not be read: {}",
+                               range.topic, range.partition, failure.message),
+        .code = "AGE_UNKNOWN",
+        .advice = fmt::format("to delete the records that Kafka takes for older without reading "
+                              "them, use {{partition}} {} and {{before_offset}} {}",
+                              range.partition, range.to)});
 }
 
 }  // namespace
@@ -61,15 +62,14 @@ Result<AgeReport> keep_records_of_unknown_age(AskedBrokers& brokers, const Parti
     if (without_timestamp.count > 0) {
         report.warnings.push_back(fmt::format(
             "records without a timestamp were found in {}; their age is unknown, so they and all "
-            "later records are kept. To delete them, use --partition and --before-offset",
+            "later records are kept. To delete them, choose a partition and an offset",
             words(without_timestamp)));
     }
     report.is_unfinished = unfinished.count > 0;
     if (report.is_unfinished) {
         report.warnings.push_back(
-            fmt::format("records that may be old are kept in {}, because {}; to delete more, run "
-                        "the command again afterwards, "
-                        "or with --partition",
+            fmt::format("records that may be old are kept in {}, because {}; to delete more, "
+                        "repeat this afterwards, or for one partition at a time",
                         words(unfinished), reason));
     }
     if (report.unchecked > 0) {

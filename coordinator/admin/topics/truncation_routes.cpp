@@ -6,16 +6,16 @@
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
 #include "common/cluster/limits.hpp"
-#include "common/kafka/broker_questions.hpp"
 #include "common/kafka/delete_records.hpp"
-#include "coordinator/admin/groups/group_reader.hpp"
 #include "coordinator/admin/guarded_request.hpp"
 #include "coordinator/admin/topics/internal_topics.hpp"
 #include "coordinator/admin/topics/partition_logs.hpp"
 #include "coordinator/admin/topics/request_numbers.hpp"
 #include "coordinator/admin/topics/topic_change.hpp"
+#include "coordinator/admin/topics/topic_previews.hpp"
 #include "coordinator/admin/topics/truncation_by_time.hpp"
 #include "coordinator/plan/finding.hpp"
+#include "coordinator/preview/plan_previews.hpp"
 
 namespace ballast {
 namespace {
@@ -79,19 +79,6 @@ Result<void> check_truncatable(std::int32_t partition, const PartitionLog& log,
     return {};
 }
 
-std::optional<std::int64_t> retention_check_interval(AskedBrokers& brokers, std::int32_t id) {
-    const kafka::DescribeConfigs question{
-        .resources = {{.resource = {kafka::ResourceType::broker, std::to_string(id)},
-                       .keys = std::vector<std::string>{"log.retention.check.interval.ms"}}}};
-    const auto answers = brokers.ask_each<std::vector<kafka::ResourceConfig>>(
-        {brokers.find(id)},
-        [&](auto& broker, auto limit) { return ask_configs(broker.exchange, question, limit); });
-    const auto& found = answers.front();
-    return found && !found->empty() && !found->front().entries.empty()
-               ? parse_integer(found->front().entries.front().value.value_or(""))
-               : std::nullopt;
-}
-
 std::string when_space_returns(AskedBrokers& brokers, const TopicDescription& topic) {
     if (is_tiered(topic)) {
         return "This topic uses tiered storage, so deleting its oldest records may free only "
@@ -99,7 +86,8 @@ std::string when_space_returns(AskedBrokers& brokers, const TopicDescription& to
                "local.retention.ms or local.retention.bytes, which works only while uploads "
                "succeed.";
     }
-    const auto interval = retention_check_interval(brokers, topic.topic.partitions.front().leader);
+    const auto interval = read_broker_number(brokers, topic.topic.partitions.front().leader,
+                                             "log.retention.check.interval.ms");
     const auto delay = parse_integer(effective_setting(topic, "file.delete.delay.ms"));
     const auto segment = parse_integer(effective_setting(topic, "segment.bytes"));
     const auto text = [](std::optional<std::int64_t> time) {
@@ -150,41 +138,16 @@ Json::Value truncation_json(const TopicDescription& described, const guard::Trun
     return out;
 }
 
-// A group that reads the topic has read nothing of a partition in which it has no offset.
-std::int64_t unread_records(const Group& group, const guard::Truncation& change,
-                            const PartitionLogs& logs) {
-    std::map<std::int32_t, std::int64_t> committed;
-    for (const auto& partition : group.partitions) {
-        if (partition.topic == change.topic) {
-            committed[partition.partition] = partition.committed.value_or(0);
-        }
-    }
-    if (committed.empty()) {
-        return 0;
-    }
-    std::int64_t unread = 0;
-    for (const auto& [partition, offset] : change.offsets) {
-        unread += offset - std::clamp(committed[partition], logs.at(partition).start, offset);
-    }
-    return unread;
-}
-
 void add_affected_groups(const AdminCluster& cluster, const guard::Truncation& change,
                          const PartitionLogs& logs, Json::Value& out) {
-    GroupReader reader(broker_agents(cluster), std::chrono::seconds{5});
-    reader.skip_log_offsets();
-    auto groups = reader.list({}, {}, kMostListedGroups);
-    auto gaps = groups ? reader.gaps() : std::vector{groups.error().message};
-    if (reader.next()) {
-        gaps.emplace_back("only the first 10,000 groups were checked");
-    }
-    if (!gaps.empty()) {
-        out["warnings"].append("more groups may have unread records: " + gaps.front());
+    const auto readers = find_readers(cluster, change, logs);
+    if (!readers.gap.empty()) {
+        out["warnings"].append("more groups may have unread records: " + readers.gap);
     }
     out["groups"] = Json::arrayValue;
-    for (const auto& group : std::move(groups).value_or(std::vector<Group>())) {
-        if (const auto unread = unread_records(group, change, logs); unread > 0) {
-            out["groups"].append(json_object({{"name", group.name}, {"unread", unread}}));
+    for (const auto& [name, unread] : readers.unread) {
+        if (unread > 0) {
+            out["groups"].append(json_object({{"name", name}, {"unread", unread}}));
         }
     }
 }
@@ -245,6 +208,7 @@ Result<AdminAnswer> plan_truncation(const AdminCluster& cluster, const AdminRequ
     add_emptied_partitions(change, logs, answer.body);
     answer.body["space"] = when_space_returns(client.brokers(), described);
     add_affected_groups(cluster, change, logs, answer.body);
+    answer.body["preview"] = to_json_value(truncation_preview(answer.body));
     return answer;
 }
 

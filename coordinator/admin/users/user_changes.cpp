@@ -20,6 +20,8 @@
 #include "coordinator/admin/users/user_directory.hpp"
 #include "coordinator/admin/users/user_removal.hpp"
 #include "coordinator/guard/acl_words.hpp"
+#include "coordinator/guard/quota_words.hpp"
+#include "coordinator/preview/preview.hpp"
 #include "coordinator/state/revocation_file.hpp"
 
 namespace ballast {
@@ -171,6 +173,41 @@ Result<AdminAnswer> serve_user_rotate(const AdminCluster& cluster, const AdminRe
         }
     }
     return answer;
+}
+
+Result<AdminAnswer> plan_user_delete(const AdminCluster& cluster, const AdminRequest& request) {
+    const JsonView body(request.body);
+    TRY_VOID(body.only({"name", "keep_acls"}));
+    TRY(const auto name, body.string("name"));
+    TRY(const bool keeps_acls, body.boolean_or("keep_acls", false));
+    TRY_VOID(check_user_not_declared(cluster.folder, name));
+    TRY(const auto document, cluster.document());
+    UserRemoval removal(cluster, document, name);
+    TRY_VOID(keeps_acls ? Result<void>() : removal.read_rights());
+    TRY(const bool is_issued, has_issued_credentials(cluster, document, name));
+    if (!is_issued && !removal.steps().exists_elsewhere) {
+        return fail(ErrorKind::not_found, fmt::format("there is no user {}", name));
+    }
+    const auto& rights = removal.rights();
+    Preview preview{
+        .object = "user " + name,
+        .summary = {fmt::format("This revokes the credentials of {}, disconnects its clients, and "
+                                "removes {} and {}.",
+                                name, counted(rights.acls.removed.size(), "ACL"),
+                                counted(rights.quotas.size(), "quota"))},
+        .warnings = removal_warnings(name, rights, document),
+        .confirmation = "This cannot be undone."};
+    PreviewTable table{{"Removed"}};
+    for (const auto& acl : rights.acls.removed) {
+        table.rows.push_back({"ACL: " + describe_acl(acl)});
+    }
+    for (const auto& quota : rights.quotas) {
+        table.rows.push_back({"quota for " + describe_quota_entity(quota_change_json(quota))});
+    }
+    if (!table.rows.empty()) {
+        preview.tables.push_back(std::move(table));
+    }
+    return AdminAnswer{.body = json_object({{"preview", to_json_value(preview)}})};
 }
 
 Result<AdminAnswer> serve_user_delete(const AdminCluster& cluster, const AdminRequest& request) {

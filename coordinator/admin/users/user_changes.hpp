@@ -10,5 +10,6 @@ Result<AdminAnswer> serve_user_create(const AdminCluster& cluster, const AdminRe
 // After a revocation, the member `not_enforced` of these two says what may still work.
 Result<AdminAnswer> serve_user_rotate(const AdminCluster& cluster, const AdminRequest& request);
 Result<AdminAnswer> serve_user_delete(const AdminCluster& cluster, const AdminRequest& request);
+Result<AdminAnswer> plan_user_delete(const AdminCluster& cluster, const AdminRequest& request);
 
 }  // namespace ballast

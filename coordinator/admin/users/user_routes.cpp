@@ -78,6 +78,12 @@ std::vector<AdminRoute> user_routes() {
                         {"keep_acls", ParameterType::boolean, "Keep the user's ACLs and quotas."}};
     remove.api.refusals.push_back(404);
 
+    auto plan = admin_route("POST", "/v1/plan/users/delete", plan_user_delete, "planUserDeletion",
+                            "Show what the deletion of a user would remove", "PreviewAnswer",
+                            "UserDeletionPlanRequest");
+    plan.api.route.only_reads = true;
+    plan.api.refusals.push_back(404);
+
     auto settings =
         admin_route("GET", "/v1/client-config", serve_client_settings, "getClientConfig",
                     "Get the client settings for a listener", "ClientSettings");
@@ -122,6 +128,7 @@ std::vector<AdminRoute> user_routes() {
                                                "List the users that can authenticate", "UserList"),
                                    std::move(create),
                                    std::move(rotate),
+                                   std::move(plan),
                                    std::move(remove),
                                    std::move(settings),
                                    std::move(secrets),

@@ -4,6 +4,7 @@
 
 #include <utility>
 
+#include "common/base/json.hpp"
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/coordinator_absence.hpp"
@@ -23,6 +24,15 @@ Result<Coordinator> coordinator_of(const ClusterChoice& choice) {
 Result<Json::Value> ask(const ClusterChoice& choice, http::ClientRequest request) {
     TRY(const auto coordinator, coordinator_of(choice));
     return ask_coordinator(coordinator, std::move(request));
+}
+
+Result<Json::Value> ask_for_preview(const ClusterChoice& choice, const std::string& path,
+                                    const Json::Value& body) {
+    constexpr std::chrono::seconds kReadsAllTopics{60};
+    TRY(const auto coordinator, coordinator_of(choice));
+    return ask_coordinator(
+        coordinator, {.method = "POST", .target = path, .body = to_json(body), .only_reads = true},
+        kReadsAllTopics);
 }
 
 void print(const Json::Value& answer, OutputFormat format, Page page, Terminal& terminal) {

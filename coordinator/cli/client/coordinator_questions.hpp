@@ -21,6 +21,9 @@ using Page = std::string (*)(const Json::Value&, const Terminal&);
 Result<Coordinator> coordinator_of(const ClusterChoice& choice);
 // Errors: also those of ask_coordinator().
 Result<Json::Value> ask(const ClusterChoice& choice, http::ClientRequest request);
+// Posts to a route that only plans, and gives it a minute. Errors: as ask().
+Result<Json::Value> ask_for_preview(const ClusterChoice& choice, const std::string& path,
+                                    const Json::Value& body = Json::objectValue);
 
 // A document, and the revision that it is or was made of; 0 where nobody counts them.
 struct NumberedDocument {

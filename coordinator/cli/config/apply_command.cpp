@@ -21,8 +21,10 @@
 #include "coordinator/cli/operations/operation_exit_codes.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/operations/run_operation.hpp"
+#include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/cli/output/preview_page.hpp"
 #include "coordinator/cli/scaling/scale_command.hpp"
 #include "coordinator/host/client/document_file.hpp"
 #include "coordinator/operations/journal/incomplete.hpp"
@@ -34,8 +36,11 @@
 namespace ballast::cli {
 namespace {
 
-void tell_warnings(const std::vector<document::Problem>& warnings, Terminal& terminal) {
+void tell_warnings(const std::vector<document::Problem>& warnings, std::vector<std::string>& told,
+                   Terminal& terminal) {
     for (const auto& warning : warnings) {
+        told.push_back(document::to_string(document::Problem{
+            .key = warning.key, .message = warning.message, .hint = warning.hint}));
         terminal.write_error("warning: " + printable(document::to_string(warning)) + "\n");
     }
 }
@@ -48,12 +53,13 @@ bool hosts_say_racks(const ClusterChoice& choice) {
 
 // What is meant: the file's document, or the cluster's own, with what was set on top.
 Result<NumberedDocument> wanted_document(const DocumentChoice& choice, const ClusterChoice& cluster,
-                                         const NumberedDocument& present, Terminal& terminal) {
+                                         const NumberedDocument& present,
+                                         std::vector<std::string>& told, Terminal& terminal) {
     auto wanted = present;
     if (!choice.file.empty()) {
         TRY(const auto file, open_document(choice.file));
         TRY(auto reading, read_document(file, &present.document));
-        tell_warnings(reading.warnings, terminal);
+        tell_warnings(reading.warnings, told, terminal);
         wanted.document = std::move(reading.document);
         if (!wanted.document.declared.is_given) {
             // Such a file is complete if nothing but the administrator is declared.
@@ -76,7 +82,7 @@ Result<NumberedDocument> wanted_document(const DocumentChoice& choice, const Clu
         wanted.document = with_administrator_adjusted(present.document, std::move(wanted.document));
         TRY(auto changed, with_values(wanted.document, choice.set));
         changed.document.declared.is_given = wanted.document.declared.is_given;
-        tell_warnings(changed.warnings, terminal);
+        tell_warnings(changed.warnings, told, terminal);
         wanted.document = std::move(changed.document);
     }
     wanted.document = with_administrator_adjusted(present.document, std::move(wanted.document));
@@ -103,6 +109,7 @@ struct Question {
     Coordinator coordinator;
     Json::Value document;  // the members that name it: `document`, `against`
     Json::Value diff;
+    Preview preview;
     std::optional<ScaleOptions> scale;
     std::string stale;                                   // see check_base()
     std::optional<document::Declarations> declarations;  // if they are applied
@@ -117,7 +124,8 @@ Result<Question> ask_what_differs(const DocumentChoice& document, const ClusterC
     TRY(auto present, present_document(question.coordinator));
     TRY(present.document.declared, present_declarations(question.coordinator));
     present.document.declared.is_given = false;
-    TRY(const auto wanted, wanted_document(document, choice, present, terminal));
+    std::vector<std::string> told;
+    TRY(const auto wanted, wanted_document(document, choice, present, told, terminal));
     question.document["document"] =
         revision_text(wanted.of, "", document::to_yaml(wanted.document));
     // The coordinator still refuses if another revision is applied from here on.
@@ -157,6 +165,11 @@ Result<Question> ask_what_differs(const DocumentChoice& document, const ClusterC
                 preview_declarations(question.coordinator, *question.declarations, question.diff));
         }
     }
+    question.preview = change_preview(question.diff);
+    // These were printed with their place in the user's own file.
+    std::erase_if(question.preview.warnings, [&](const std::string& warning) {
+        return std::ranges::any_of(told, [&](const auto& one) { return warning.ends_with(one); });
+    });
     return question;
 }
 
@@ -237,7 +250,9 @@ int run_diff(const Reader& read, const ClusterChoice& choice, Terminal& terminal
     if (!question->stale.empty()) {
         print_warning(terminal, question->stale);
     }
-    print(question->diff, read.output(), diff_page, terminal);
+    terminal.write(is_structured(read.output())
+                       ? structured_text(question->diff, read.output())
+                       : diff_page(question->diff, question->preview, terminal));
     return question->stale.empty() ? exit_code_of(question->diff) : kExitRefused;
 }
 
@@ -344,7 +359,22 @@ int run_apply(const ApplyOptions& options, const ClusterChoice& choice, Terminal
         return apply_declarations(question->coordinator, *question->declarations, options.waiting,
                                   terminal, true);
     }
-    terminal.write(diff_page(question->diff, terminal));
+    auto shown = question->preview;
+    for (const auto& [is_given, option] :
+         {std::pair{options.supersede, "supersede"},
+          {options.allow_unavailable, "allow_unavailable"},
+          {options.confirm.allow_less_security, "accept_less_security"}}) {
+        if (is_given) {
+            drop_lifted_refusals(shown, option);
+        }
+    }
+    if (!options.dry_run && question->diff["refused"].empty() &&
+        question->diff["not_installed"].empty()) {
+        // The request reports these itself, if they still hold then.
+        std::erase_if(shown.refusals,
+                      [](const Objection& one) { return one.code != "CLIENT_ERRORS"; });
+    }
+    terminal.write(diff_page(question->diff, shown, terminal));
     report_refusals(question->diff["declarations"], terminal);
     if (const auto& refused = question->diff["refused"]; !refused.empty()) {
         terminal.failure() = {.message = refused[0].asString(), .code = {}, .next = {}};
@@ -366,7 +396,7 @@ int run_apply(const ApplyOptions& options, const ClusterChoice& choice, Terminal
                              "CLIENT_ERRORS"});
     }
     if (options.dry_run) {
-        return kExitDone;
+        return report_refusal(shown, terminal);
     }
     if (!question->changes_nodes) {
         return apply_declarations(question->coordinator, *question->declarations, options.waiting,

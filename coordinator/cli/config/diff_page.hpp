@@ -6,10 +6,12 @@
 #include <string>
 
 #include "coordinator/cli/output/terminal.hpp"
+#include "coordinator/preview/preview.hpp"
 
 namespace ballast::cli {
 
 // `diff` is the answer of POST /v1/diff, with the preview of the declarations.
-std::string diff_page(const Json::Value& diff, const Terminal& terminal);
+Preview change_preview(const Json::Value& diff);
+std::string diff_page(const Json::Value& diff, const Preview& preview, const Terminal& terminal);
 
 }  // namespace ballast::cli

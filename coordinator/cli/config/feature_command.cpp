@@ -62,10 +62,17 @@ int finalize_features(const FinalizeOptions& options, const ClusterChoice& choic
     if (!details) {
         return report_error(terminal, details.error());
     }
+    if (options.dry_run) {
+        const int code = report_staged_dry_run(plan, terminal);
+        if (code == kExitDone && (*plan)["refusal"].isNull()) {
+            record_changes(details->changes, terminal);
+        }
+        return code;
+    }
     const auto other = (*plan)["blocked_by"].asString();
     const auto earlier = unfinished_operation(request, choice);
-    const bool resumes = !options.dry_run && earlier["id"] == other &&
-                         earlier["goal"]["eligible_leaders"] == options.eligible_leaders;
+    const bool resumes =
+        earlier["id"] == other && earlier["goal"]["eligible_leaders"] == options.eligible_leaders;
     if (!other.empty() && !resumes) {
         return report_error(terminal,
                             {ErrorKind::refused,
@@ -85,17 +92,10 @@ int finalize_features(const FinalizeOptions& options, const ClusterChoice& choic
         terminal.write(checked.error().message + "\n");
         return kExitDone;
     }
-    if (!options.dry_run) {
-        const auto confirmed = confirm_irreversible(kNoDowngrade, options.yes || resumes, terminal);
-        return confirmed ? follow_finalize(with_irreversible_accepted(request, *plan),
-                                           details->changes, options.waiting, choice, terminal)
-                         : report_error(terminal, confirmed.error());
-    }
-    record_changes(details->changes, terminal);
-    for (const auto& change : details->changes) {
-        terminal.write(feature_line(change) + " (dry run)\n");
-    }
-    return kExitDone;
+    const auto confirmed = confirm_irreversible(kNoDowngrade, options.yes || resumes, terminal);
+    return confirmed ? follow_finalize(with_irreversible_accepted(request, *plan), details->changes,
+                                       options.waiting, choice, terminal)
+                     : report_error(terminal, confirmed.error());
 }
 
 }  // namespace ballast::cli

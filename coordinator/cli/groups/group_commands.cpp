@@ -7,7 +7,6 @@
 
 #include "common/base/clock.hpp"
 #include "common/base/display_width.hpp"
-#include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
 #include "coordinator/admin/groups/group_json.hpp"
@@ -17,9 +16,11 @@
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/cli/output/preview_page.hpp"
 #include "coordinator/cli/output/table.hpp"
 #include "coordinator/cli/topics/alteration.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
+#include "coordinator/preview/plan_previews.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -126,10 +127,7 @@ Result<int> run_group_reset(const Reader& read, const ClusterChoice& choice, Ter
                                         .path = "/v1/plan/group/reset",
                                         .body = reset_plan_request(read)}));
     const bool for_people = read.output() == OutputFormat::table;
-    if (for_people) {
-        terminal.write(render_moves(reset, read.output(), terminal));
-    }
-    print_each_warning(terminal, reset["warnings"]);
+    print_preview(preview_in(reset, reset_preview), is_dry_run, read.output(), terminal);
     if (!is_dry_run) {
         const auto question = fmt::format("This resets the offsets of the group {}{}.",
                                           printable(name), reset_costs(reset, false));
@@ -143,7 +141,7 @@ Result<int> run_group_reset(const Reader& read, const ClusterChoice& choice, Ter
     terminal.write(for_people ? fmt::format("group {} {}{}\n", printable(name),
                                             is_dry_run ? "would be reset" : "reset",
                                             reset_costs(reset, is_dry_run))
-                              : render_moves(reset, read.output(), terminal));
+                              : render_moves(reset, read.output()));
     return kExitDone;
 }
 
@@ -153,11 +151,10 @@ Result<int> run_group_delete(const Reader& read, const ClusterChoice& choice, Te
     AdminCall check{.method = "POST", .path = "/v1/plan/group/delete"};
     check.body["group"] = name;
     TRY(auto deletion, call_admin(choice, check));
+    const auto preview = preview_in(deletion, group_deletion_preview);
+    print_preview(preview, is_dry_run, read.output(), terminal);
     if (!is_dry_run) {
-        const auto question =
-            fmt::format("This deletes the group {} and its committed offsets in {}.",
-                        printable(name), counted(deletion["partition_count"].asInt(), "partition"));
-        if (!read.flag("yes") && !terminal.confirm(question, name)) {
+        if (!read.flag("yes") && !terminal.confirm(preview.confirmation, name)) {
             return report_unconfirmed(terminal, "deleted");
         }
         TRY(deletion, call_admin(choice, {.method = "DELETE",

@@ -184,30 +184,11 @@ std::string render_group(const Json::Value& group, bool idle_members, OutputForm
     return head_line(group, terminal) + table.render(terminal) + advice;
 }
 
-std::string render_moves(const Json::Value& reset, OutputFormat format, const Terminal& terminal) {
-    if (format != OutputFormat::table) {
-        auto answer = pick_members(reset, {"group", "reset"});
-        answer["partitions"] =
-            pick_from_each(reset["partitions"], {"topic", "partition", "from", "to"});
-        return structured_text(answer, format);
-    }
-    Table table({{.title = "TOPIC"},
-                 {.title = "PARTITION", .right = true},
-                 {.title = "FROM", .right = true},
-                 {.title = "TO", .right = true},
-                 {.title = "NOTE"}});
-    for (const auto& move : reset["partitions"]) {
-        const auto* const note = !move.isMember("from_in_log") ? ""
-                                 : move["from"].asInt64() < move["from_in_log"].asInt64()
-                                     ? "committed offset is below the log start"
-                                     : "committed offset is past the log end";
-        table.add({{move["topic"].asString()},
-                   {number_cell(move["partition"])},
-                   {number_cell(move["from"])},
-                   {number_cell(move["to"])},
-                   {note, Colour::yellow}});
-    }
-    return table.render(terminal);
+std::string render_moves(const Json::Value& reset, OutputFormat format) {
+    auto answer = pick_members(reset, {"group", "reset"});
+    answer["partitions"] =
+        pick_from_each(reset["partitions"], {"topic", "partition", "from", "to"});
+    return structured_text(answer, format);
 }
 
 }  // namespace ballast::cli

@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 #include <json/value.h>
 #include <set>
+#include <span>
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
@@ -11,6 +12,7 @@
 #include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/cli/output/preview_page.hpp"
 #include "coordinator/operations/drains/drained_brokers.hpp"
 
 namespace ballast::cli {
@@ -57,6 +59,11 @@ Result<std::vector<Json::Value>> find_drains(const Coordinator& coordinator,
     return drains;
 }
 
+// Resuming ends a complete drain, and continues any other.
+const char* drain_verb(const Json::Value& drain, bool undrains) {
+    return undrains && drain["code"] != coordinator::kDrained ? "cancel" : "resume";
+}
+
 // Returns the operations to wait for.
 Result<std::vector<Json::Value>> request_drain_change(const Coordinator& coordinator,
                                                       const Reader& read, Terminal& terminal) {
@@ -65,14 +72,13 @@ Result<std::vector<Json::Value>> request_drain_change(const Coordinator& coordin
     const bool undrains = read.path() == "node undrain";
     TRY(auto drains, find_drains(coordinator, others, undrains));
     for (auto& drain : drains) {
-        // Resuming ends a complete drain, and continues any other.
         const bool is_complete = drain["code"] == coordinator::kDrained;
         if (undrains ? drain["ended"].isNull() : !is_complete && drain["state"] == "PAUSED") {
             TRY(drain, ask_coordinator(
                            coordinator,
                            {.method = "POST",
                             .target = fmt::format("/v1/operations/{}/{}", drain["id"].asString(),
-                                                  undrains && !is_complete ? "cancel" : "resume"),
+                                                  drain_verb(drain, undrains)),
                             .body = "{}"}));
         }
     }
@@ -116,7 +122,43 @@ int report_drain_end(const Json::Value& end, bool undrains, Terminal& terminal) 
     return std::max(report_end(end, terminal), kExitNo);
 }
 
+Result<Preview> drain_change_preview(const Reader& read, const ClusterChoice& choice) {
+    const auto& arguments = read.all_arguments();
+    std::set others(arguments.begin(), arguments.end());
+    const bool undrains = read.path() == "node undrain";
+    TRY(const auto server, coordinator_of(choice));
+    TRY(const auto drains, find_drains(server, others, undrains));
+    std::vector<Json::Value> plans;
+    if (!undrains && !others.empty()) {
+        const auto nodes = json_object({{"nodes", text_array({others.begin(), others.end()})}});
+        TRY(plans.emplace_back(), ask_for_preview(choice, "/v1/plan/drain", nodes));
+    }
+    for (const auto& drain : drains) {
+        if (undrains ? drain["ended"].isNull() : drain["code"] != coordinator::kDrained) {
+            TRY(plans.emplace_back(),
+                ask_for_preview(choice,
+                                fmt::format("/v1/plan/operations/{}/{}", drain["id"].asString(),
+                                            drain_verb(drain, undrains))));
+        }
+    }
+    if (plans.empty()) {
+        return Preview{.summary = {fmt::format("{}: {} drained", join(arguments, ", "),
+                                               undrains ? "not" : "already")},
+                       .changes_nothing = true};
+    }
+    auto preview = preview_from_json(plans.front()["preview"]);
+    for (const auto& plan : std::span(plans).subspan(1)) {
+        preview.append(preview_from_json(plan["preview"]));
+    }
+    return preview;
+}
+
 int run_node_drain(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    if (read.flag("dry-run")) {
+        const auto preview = drain_change_preview(read, choice);
+        return preview ? report_dry_run(*preview, terminal)
+                       : report_error(terminal, preview.error());
+    }
     const auto waiting = read_waiting(read);
     const auto coordinator = coordinator_of(choice);
     const auto drains = coordinator ? request_drain_change(*coordinator, read, terminal)
@@ -162,7 +204,7 @@ std::vector<CommandSpec> node_drain_rows() {
                        .help = "Broker names, such as kafka-0",
                        .many = true}},
         .options = {result_output()},
-        .operation = OperationSpec{.waits = Waits::by_default},
+        .operation = OperationSpec{.waits = Waits::by_default, .plans = true},
         .examples = {{"ballast node drain kafka-1", "Prepare a broker for work on its host"}},
         .exit_codes = {
             {0, "done"},
@@ -178,7 +220,7 @@ std::vector<CommandSpec> node_drain_rows() {
                      "steps. Name all brokers that were drained together.",
              .arguments = drain.arguments,
              .options = {result_output()},
-             .operation = OperationSpec{.waits = Waits::by_default, .starts = false},
+             .operation = OperationSpec{.waits = Waits::by_default, .starts = false, .plans = true},
              .examples = {{"ballast node undrain kafka-1", "End the maintenance of a broker"}},
              .exit_codes = drain.exit_codes}};
 }

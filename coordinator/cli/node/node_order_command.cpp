@@ -5,10 +5,13 @@
 #include <algorithm>
 
 #include "common/agent_api/at_once.hpp"
+#include "common/base/collect.hpp"
+#include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "common/base/utf8.hpp"
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
+#include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/node/node_result.hpp"
@@ -16,6 +19,7 @@
 #include "coordinator/cli/node/several_nodes.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/cli/output/preview_page.hpp"
 #include "coordinator/cli/output/progress.hpp"
 #include "coordinator/host/client/interrupt_wait.hpp"
 
@@ -123,8 +127,26 @@ Result<int> run_node_order(const NodeOrderOptions& options, const ClusterChoice&
                                   : give_orders(ports, request, chosen.nodes);
 }
 
+Result<int> preview_node_order(const Reader& read, const ClusterChoice& choice,
+                               Terminal& terminal) {
+    if (read.flag("force")) {
+        return fail(ErrorKind::invalid, "--force skips the checks that --dry-run shows");
+    }
+    TRY(const auto chosen, find_nodes(choice, read.all_arguments()));
+    auto body = json_object({{"nodes", text_array(to_vector(chosen.nodes, &NodeIdentity::name))}});
+    if (read.path() == "node start") {
+        return report_dry_run(ask_for_preview(choice, "/v1/plan/start", body), terminal);
+    }
+    body["dry_run"] = true;
+    body["allow_unavailable"] = read.flag("allow-unavailable");
+    return report_dry_run(ask_for_preview(choice, "/v1/stop-reservations", body), terminal);
+}
+
 Result<int> run_node_order_command(const Reader& read, const ClusterChoice& choice,
                                    Terminal& terminal) {
+    if (read.flag("dry-run")) {
+        return preview_node_order(read, choice, terminal);
+    }
     const auto force_after = read.duration("force-after");
     const NodeOrderOptions options{
         .verb = std::string(split(read.path(), ' ').back()),
@@ -159,8 +181,9 @@ std::vector<OptionSpec> order_options(bool ends_jvm) {
                     : std::vector{result_output()};
 }
 
-constexpr OperationSpec order_operation(bool restarts = false) {
+constexpr OperationSpec order_operation(bool restarts = false, bool plans = false) {
     return {.waits = Waits::by_default,
+            .plans = plans,
             .restarts = restarts,
             .timeout = "10m",
             .timeout_help = "How long to wait for all nodes to reach the requested state",
@@ -197,7 +220,7 @@ CommandSpec node_stop_spec() {
             "across agent restarts and `ballast up` until you run `ballast node start`.",
         .arguments = one_or_more_nodes(),
         .options = order_options(true),
-        .operation = order_operation(true),
+        .operation = order_operation(true, true),
         .examples = {{"ballast node stop kafka-1 --reason 'disk replaced'",
                       "Stop a broker and record why"},
                      {"ballast node stop kafka-1 --force-after 5m",
@@ -215,7 +238,7 @@ CommandSpec node_start_spec() {
             "so a node stays HELD if the cause has not been fixed.",
         .arguments = one_or_more_nodes(),
         .options = order_options(false),
-        .operation = order_operation(),
+        .operation = order_operation(false, true),
         .examples = {{"ballast node start kafka-1", "Start a broker and wait until it is ready"}},
         .exit_codes = order_exit_codes("the nodes are ready")};
 }

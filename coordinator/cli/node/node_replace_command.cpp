@@ -42,15 +42,19 @@ struct NodeReplacement {
     Waiting waiting() const { return {.choice = waits, .deadline = {.timeout = timeout}}; }
 };
 
+void record_replacement(const contract::ReplaceNode::Details& details, Terminal& terminal) {
+    if (details.node) {
+        terminal.result()["node"] = *details.node;
+        terminal.result()["data_loss"] = details.data_loss.value_or(false);
+    }
+}
+
 // Shows what a plan loses, and then its refusal or the prompt. Returns the exit code.
 int review_replacement(const NodeReplacement& replacement, const std::string& cluster,
                        const contract::ReplaceNode::Details& details, const Result<void>& checked) {
     auto& terminal = replacement.terminal;
     const bool loses_records = details.data_loss.value_or(false);
-    if (details.node) {
-        terminal.result()["node"] = *details.node;
-        terminal.result()["data_loss"] = loses_records;
-    }
+    record_replacement(details, terminal);
     if (details.warning) {
         print_warning(terminal, *details.warning);
     }
@@ -170,9 +174,15 @@ std::optional<int> replace_through_coordinator(const NodeReplacement& replacemen
         if (!details) {
             return report_error(terminal, details.error());
         }
+        if (replacement.is_preview) {
+            record_replacement(*details, terminal);
+            const int code = report_staged_dry_run(plan, terminal);
+            terminal.failure().next = details->next.value_or(terminal.failure().next);
+            return code;
+        }
         if (const int code = review_replacement(replacement, server->cluster, *details,
                                                 check_staged_plan(*plan));
-            code != kExitDone || replacement.is_preview) {
+            code != kExitDone) {
             return code;
         }
         // The operation must not accept more than the operator has seen.

@@ -1,5 +1,6 @@
 #include "coordinator/cli/operations/confirmed_rollback.hpp"
 
+#include "common/base/advice.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 
 namespace ballast::cli {
@@ -15,9 +16,7 @@ Result<Json::Value> start_rollback(const PostRollback& post, ConfirmFlags flags,
         }
         const auto& refusal = operation.error();
         if (refusal.code == "CLIENT_ERRORS") {
-            return fail(refusal.kind,
-                        refusal.message + "; if that is intended, add --allow-client-errors",
-                        refusal.code);
+            return std::unexpected(lifted_by(refusal, "allow_client_errors"));
         }
         const bool may_lose = refusal.code == coordinator::kMayLoseRecords;
         const bool less_secure = refusal.code == coordinator::kLessSecurity;

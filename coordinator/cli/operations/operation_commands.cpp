@@ -15,6 +15,7 @@
 #include "coordinator/cli/operations/operation_show.hpp"
 #include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
+#include "coordinator/cli/output/preview_page.hpp"
 #include "coordinator/reconcile/maintenance_stages.hpp"
 
 namespace ballast::cli {
@@ -102,8 +103,20 @@ Result<Json::Value> request_steering(std::string_view verb, const Reader& read,
     return operation;
 }
 
+int preview_verb(std::string_view verb, const Reader& read, const ClusterChoice& choice,
+                 Terminal& terminal) {
+    const auto chosen = chosen_operation(read, coordinator_of(choice));
+    return report_dry_run(
+        chosen ? ask_for_preview(choice, fmt::format("/v1/plan/operations/{}/{}", chosen->id, verb))
+               : std::unexpected(chosen.error()),
+        terminal);
+}
+
 int steer(std::string_view verb, std::string_view wanted_state, const Reader& read,
           const ClusterChoice& choice, Terminal& terminal) {
+    if (read.flag("dry-run")) {
+        return preview_verb(verb, read, choice, terminal);
+    }
     return run_operation(
         {.waiting = read_waiting(read),
          .format = read.output(),
@@ -150,6 +163,9 @@ int run_operations_cancel(const Reader& read, const ClusterChoice& choice, Termi
 }
 
 int run_operations_rollback(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    if (read.flag("dry-run")) {
+        return preview_verb("rollback", read, choice, terminal);
+    }
     const auto begin = [&](const Coordinator& server) -> Result<Json::Value> {
         TRY(const auto chosen, chosen_operation(read, server));
         const auto post = [&](Json::Value body) {
@@ -210,7 +226,7 @@ CommandSpec about_one(std::string_view path, Handler run, std::string_view summa
 // A command that changes the course of an operation. The texts are the meanings of exit codes.
 CommandSpec steering(CommandSpec command, std::string_view success, std::string_view failure,
                      std::string_view refusal) {
-    command.operation = OperationSpec{.starts = false};
+    command.operation = OperationSpec{.starts = false, .plans = true};
     command.exit_codes = {
         {0, success}, {1, failure}, {3, kNoCoordinator}, {4, refusal}, {5, kOperationTimedOut}};
     return command;
@@ -249,7 +265,7 @@ CommandSpec rollback_spec() {
         "there is no such operation; with --wait, the rollback was paused, halted or cancelled",
         "refused: the operation is still in progress or did not change the configuration, the "
         "configuration has changed since, or the rollback is not safe now or was not confirmed");
-    command.operation = OperationSpec{.restarts = true};
+    command.operation = OperationSpec{.plans = true, .restarts = true};
     command.options.push_back(allow_client_errors_option());
     return with_confirm_options(std::move(command));
 }

@@ -15,8 +15,10 @@
 #include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/cli/output/preview_page.hpp"
 #include "coordinator/cli/status/pages.hpp"
 #include "coordinator/platform/attached/attachment.hpp"
+#include "coordinator/preview/plan_previews.hpp"
 #include "coordinator/state/cluster_index.hpp"
 
 namespace ballast::cli {
@@ -36,6 +38,8 @@ struct PlanRollOptions {
     bool allow_unavailable = false;
     OutputFormat output = OutputFormat::text;
     bool replaces_restart_command = false;  // The stored one is then no reason to refuse.
+    bool is_dry_run = false;  // Then another operation in the way fails the command too.
+    bool supersedes = false;
 };
 
 // The body of POST /v1/plan, which is also the greater part of that of POST /v1/operations.
@@ -58,13 +62,25 @@ int run_plan_roll(const PlanRollOptions& options, const ClusterChoice& choice, T
     if (!plan) {
         return report_error(terminal, plan.error());
     }
-    for (const auto& blocker : std::exchange((*plan)["refused"], Json::arrayValue)) {
-        if (!options.replaces_restart_command || blocker["code"] != kAmbiguousCommand) {
-            (*plan)["refused"].append(blocker);
+    if (options.replaces_restart_command) {
+        for (const auto& blocker : std::exchange((*plan)["refused"], Json::arrayValue)) {
+            if (blocker["code"] != kAmbiguousCommand) {
+                (*plan)["refused"].append(blocker);
+            }
         }
     }
+    auto preview = preview_in(*plan, roll_preview);
+    const auto is_lifted = [&](const Objection& one) {
+        return (options.replaces_restart_command && one.code == kAmbiguousCommand) ||
+               (options.supersedes && one.option == "supersede");
+    };
+    if (std::erase_if(preview.refusals, is_lifted) > 0 && preview.refusals.empty()) {
+        preview = roll_preview(*plan);
+    }
+    (*plan)["preview"] = to_json_value(preview);
     print(*plan, options.output, plan_page, terminal);
-    return plan_exit_code(*plan);
+    const int code = plan_exit_code(*plan);
+    return code == kExitDone && options.is_dry_run && is_refused(preview) ? kExitRefused : code;
 }
 
 PlanRollOptions read_plan(const Reader& read) {
@@ -114,6 +130,8 @@ Result<int> run_roll_command(const Reader& read, const ClusterChoice& choice, Te
     plan.replaces_restart_command =
         read.flag("restart-command") && find_cluster(choice.name, choice.dir);
     if (read.flag("dry-run")) {
+        plan.is_dry_run = true;
+        plan.supersedes = read.flag("supersede");
         return run_plan_roll(plan, choice, terminal);
     }
     TRY_VOID(find_nodes_of(choice, plan.nodes, plan.role));

@@ -2,12 +2,15 @@
 
 #include <fmt/format.h>
 
+#include "common/base/advice.hpp"
 #include "common/base/json.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/cli/output/preview_page.hpp"
 #include "coordinator/host/client/interrupt_wait.hpp"
 #include "coordinator/operations/kinds.hpp"
+#include "coordinator/preview/plan_previews.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -54,8 +57,23 @@ Result<void> check_staged_plan(const Json::Value& plan) {
     if (refusal.isNull()) {
         return {};
     }
-    return fail(refusal["code"] == kNotKnown ? ErrorKind::unreachable : ErrorKind::refused,
-                refusal["message"].asString(), refusal["code"].asString());
+    const Error error{refusal["code"] == kNotKnown ? ErrorKind::unreachable : ErrorKind::refused,
+                      refusal["message"].asString(), refusal["code"].asString()};
+    const auto option = refusal["option"].asString();
+    return std::unexpected(option.empty() ? error : lifted_by(error, option));
+}
+
+int report_staged_dry_run(const Result<Json::Value>& plan, Terminal& terminal) {
+    if (!plan) {
+        return report_error(terminal, plan.error());
+    }
+    const auto preview = preview_in(*plan, staged_preview);
+    const int code = report_dry_run(preview, terminal);
+    // The plan ends at its refusal, so nothing is known about the request with another flag.
+    const auto checked = check_staged_plan(*plan);
+    return code != kExitDone || checked || preview.changes_nothing
+               ? code
+               : report_error(terminal, checked.error());
 }
 
 Json::Value with_irreversible_accepted(Json::Value request, const Json::Value& plan) {

@@ -15,6 +15,8 @@ Result<Json::Value> plan_staged(const Json::Value& request, const ClusterChoice&
 
 // Why that plan cannot start now: its refusal, or OPERATION_ACTIVE.
 Result<void> check_staged_plan(const Json::Value& plan);
+// Prints the plan's preview, and returns the exit code.
+int report_staged_dry_run(const Result<Json::Value>& plan, Terminal& terminal);
 
 // Adds the consent that the plan asks for, once the user has given it.
 Json::Value with_irreversible_accepted(Json::Value request, const Json::Value& plan);

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "common/base/advice.hpp"
 #include "coordinator/host/client/document_file.hpp"
 
 namespace ballast::cli {
@@ -42,7 +43,7 @@ void print_warning(Terminal& terminal, std::string_view message) {
 }
 
 int print_error(Terminal& terminal, const Error& error) {
-    print_problem(terminal, error.message);
+    print_problem(terminal, message_with_flags(error));
     terminal.failure().code = error.code;
     return exit_code_of(error);
 }

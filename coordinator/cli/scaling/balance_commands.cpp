@@ -74,15 +74,19 @@ Result<Json::Value> request_of(const RebalanceOptions& options) {
     return request;
 }
 
-int empty_directory(const RebalanceOptions& options, const ClusterChoice& choice,
-                    Terminal& terminal) {
-    const auto request = contract::request_body(
+Json::Value emptying_request(const RebalanceOptions& options) {
+    return contract::request_body(
         contract::EmptyLogDir{.log_dir = options.empty,
                               .exclude = options.exclude,
                               .throttle = parse_throttle(options.throttle).value_or("auto")},
         fmt::format("{} --empty {}",
                     options.reason.empty() ? "ballast rebalance" : options.reason + ":",
                     options.empty));
+}
+
+int empty_directory(const RebalanceOptions& options, const ClusterChoice& choice,
+                    Terminal& terminal) {
+    const auto request = emptying_request(options);
     if (const auto plan = plan_staged(request, choice); !plan) {
         return report_error(terminal, plan.error());
     }
@@ -144,14 +148,11 @@ int run_rebalance(const Reader& read, const ClusterChoice& choice, Terminal& ter
     if (!request) {
         return report_error(terminal, request.error());
     }
-    if (options.dry_run && !options.empty.empty()) {
-        if (const auto plan = ask_for_plan(*request, choice);
-            plan && plan->isMember("remaining_metadata")) {
-            print_warning(terminal, (*plan)["remaining_metadata"].asString());
-        }
+    if (options.dry_run && !options.empty.empty() && !is_structured(options.output)) {
+        return report_staged_dry_run(plan_staged(emptying_request(options), choice), terminal);
     }
     if (options.dry_run) {
-        return plan_rebalance(*request, options.output, choice, terminal);
+        return plan_rebalance(*request, read.flag("dry-run"), options.output, choice, terminal);
     }
     terminal.collect_result();
     start_operation_result(false, terminal);

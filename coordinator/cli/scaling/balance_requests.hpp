@@ -29,8 +29,8 @@ Result<Json::Value> parse_throttle(const std::string& text);
 // The plan by the members of RebalanceOptions in the API. Errors: as ask_coordinator().
 Result<Json::Value> ask_for_plan(const Json::Value& request, const ClusterChoice& choice);
 // That, printed, or an operation; the exit code.
-int plan_rebalance(const Json::Value& request, OutputFormat output, const ClusterChoice& choice,
-                   Terminal& terminal);
+int plan_rebalance(const Json::Value& request, bool is_dry_run, OutputFormat output,
+                   const ClusterChoice& choice, Terminal& terminal);
 // `throttle` is as people write it.
 int begin_rebalance(Json::Value request, const Waiting& waiting, const ClusterChoice& choice,
                     Terminal& terminal);

@@ -45,7 +45,7 @@ struct Migration {
     std::string helm_upgrade(const Json::Value& goal) const;
     Result<Json::Value> comparison() const;
     void tell_comparison() const;
-    Result<void> tell_steps() const;
+    Result<void> tell_steps(bool prints) const;
     int confirm() const;
     int run() const;
     int finish(const Json::Value& plan) const;
@@ -78,10 +78,13 @@ std::string Migration::helm_upgrade(const Json::Value& goal) const {
                : std::string();
 }
 
-Result<void> Migration::tell_steps() const {
+Result<void> Migration::tell_steps(bool prints) const {
     TRY(const auto plans, ask(choice, {.target = "/v1/migration"}));
     const auto& steps = plans[options.goal]["steps"];
     terminal.result()["steps"] = steps;
+    if (!prints) {
+        return {};
+    }
     for (const auto& step : steps) {
         terminal.write(fmt::format("step: {}\n", step.asString()));
     }
@@ -140,6 +143,9 @@ int Migration::run() const {
     const auto code = may_start ? "" : may_start.error().code;
     const bool needs_pods = code == "KEPT_BY_CHART";
     if (!may_start && code != "NOTHING_TO_DO" && !(needs_pods && options.dry_run)) {
+        if (options.dry_run && plan->isMember("preview")) {
+            return report_staged_dry_run(plan, terminal);
+        }
         return needs_pods
                    ? report_error(terminal,
                                   {ErrorKind::refused,
@@ -150,8 +156,13 @@ int Migration::run() const {
                                   helm_upgrade((*plan)["goal"]))
                    : report_not_begun(may_start.error(), terminal);
     }
-    if (const auto told = tell_steps(); !told) {
+    // The preview has the steps too.
+    const bool shows_preview = options.dry_run && !needs_pods && plan->isMember("preview");
+    if (const auto told = tell_steps(!shows_preview); !told) {
         return report_error(terminal, told.error());
+    }
+    if (shows_preview) {
+        return report_staged_dry_run(plan, terminal);
     }
     if (options.dry_run || !may_start) {
         return options.dry_run ? kExitDone : finish(*plan);

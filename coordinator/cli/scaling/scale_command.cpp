@@ -7,7 +7,6 @@
 
 #include <algorithm>
 
-#include "common/base/display_width.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/cli/client/coordinator_absence.hpp"
@@ -71,40 +70,18 @@ void describe_scale(const ScaleOptions& options, const Json::Value& plan,
     result["joining"] = goal["joining"];
     result["leaving"] = goal["leaving"];
     add_to_result(contract::Codec<contract::Scale>::write_details(details), terminal);
-    print_each_warning(terminal, result["warnings"]);
 }
 
-int print_scale_plan(const ScaleOptions& options, const Json::Value& plan,
-                     contract::Scale::Details details, const ClusterChoice& choice,
-                     Terminal& terminal) {
-    const auto joining = nodes_of_goal(plan, "joining");
+// The JSON result of a scale-in also has the members of its reassignment.
+Result<int> report_scale_plan(const ScaleOptions& options, const Json::Value& plan,
+                              const ClusterChoice& choice, Terminal& terminal) {
     const auto leaving = nodes_of_goal(plan, "leaving");
-    if (!leaving.empty()) {
-        terminal.write(fmt::format("{} would be {}\n", join(leaving, ", "),
-                                   options.role == "kafka" ? "drained and removed" : "removed"));
-    } else if (plan["goal"]["replicas_before"] == options.count) {
-        terminal.write(fmt::format(
-            "the cluster already has {} {} nodes; an unfinished change would be completed\n",
-            options.count, plan["goal"]["role"].asString()));
-    } else if (!details.racks.empty()) {
-        for (const auto& name : joining) {
-            terminal.write(fmt::format("{} would join the cluster in rack {}\n", name,
-                                       printable(details.racks[name])));
-        }
-    } else {
-        terminal.write(fmt::format(
-            "{} would join the cluster\n",
-            joining.size() == 1 ? joining.front() : joining.front() + " to " + joining.back()));
+    if (is_structured(terminal.format()) && options.role == "kafka" && !leaving.empty() &&
+        plan["refusal"].isNull()) {
+        TRY(const auto moves, ask_for_plan(json_object({{"leave", text_array(leaving)}}), choice));
+        add_to_result(moves, terminal);
     }
-    for (const auto& stage : plan["stages"]) {
-        terminal.write(fmt::format("stage: {}\n", stage["summary"].asString()));
-    }
-    if (options.role != "kafka" || leaving.empty()) {
-        return kExitDone;
-    }
-    Json::Value request;
-    request["leave"] = text_array(leaving);
-    return plan_rebalance(request, OutputFormat::text, choice, terminal);
+    return report_staged_dry_run(plan, terminal);
 }
 
 bool is_rebalancing(const Json::Value& operation) {
@@ -197,16 +174,22 @@ Result<int> scale_cluster(const ScaleOptions& options, const ClusterChoice& choi
     }
     TRY(const auto details, contract::details_of<contract::Scale>(plan));
     const auto may_start = check_staged_plan(*plan);
-    if (!may_start && may_start.error().code != "NOTHING_TO_DO") {
+    const bool is_refused = !may_start && may_start.error().code != "NOTHING_TO_DO";
+    if (!is_refused) {
+        describe_scale(options, *plan, details, terminal);
+    }
+    if (options.dry_run) {
+        return report_scale_plan(options, *plan, choice, terminal);
+    }
+    if (is_refused) {
         return report_not_begun(may_start.error(), terminal);
     }
-    describe_scale(options, *plan, details, terminal);
+    print_each_warning(terminal, terminal.result()["warnings"]);
     if (!may_start) {
         terminal.write(terminal.suggested(may_start.error().message + "\n"));
         return kExitDone;
     }
-    return options.dry_run ? print_scale_plan(options, *plan, details, choice, terminal)
-                           : carry_out_scale(options, request, *plan, folder, terminal);
+    return carry_out_scale(options, request, *plan, folder, terminal);
 }
 
 }  // namespace

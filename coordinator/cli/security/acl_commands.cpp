@@ -12,10 +12,13 @@
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/cli/output/preview_page.hpp"
 #include "coordinator/cli/output/table.hpp"
 #include "coordinator/cli/security/acl_consent.hpp"
 #include "coordinator/cli/security/acl_watch.hpp"
+#include "coordinator/cli/topics/api_answers.hpp"
 #include "coordinator/guard/acl_words.hpp"
+#include "coordinator/preview/plan_previews.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -128,22 +131,22 @@ Result<int> change_acls(const char* path, const char* verb, const Reader& read,
     const AclRequest request{path, acls, read_confirm_flags(read)};
     TRY(const auto answer,
         is_dry_run ? plan_acl_change(choice, request) : make_acl_change(choice, request, terminal));
-    for (const auto& warning : answer["warnings"]) {
-        print_warning(terminal, warning.asString());
-    }
-    if (const auto flags = missing_acl_flags(answer, request.confirmed);
-        is_dry_run && !flags.empty()) {
-        terminal.write_error(fmt::format("note: this change needs {}\n", flags));
-    }
     const auto& changed = answer[verb];
     terminal.result()[verb] = changed;
     terminal.result()["dry_run"] = is_dry_run;
     terminal.result()["effects"] = answer.get("effects", Json::arrayValue);
+    if (is_dry_run) {
+        auto preview = preview_in(answer, acl_preview);
+        if (request.confirmed.allow_less_security) {
+            drop_lifted_refusals(preview, "accept_less_security");
+        }
+        return report_dry_run(preview, terminal);
+    }
+    print_each_warning(terminal, answer["warnings"]);
     // The lines follow the order of the arguments, with the host as Kafka spells it.
     for (auto& acl : acls) {
         acl.host = changed[0]["host"].asString();
-        terminal.write(fmt::format("{}{} ACL: {}\n", is_dry_run ? "would have " : "", verb,
-                                   printable(describe_acl(acl))));
+        terminal.write(fmt::format("{} ACL: {}\n", verb, printable(describe_acl(acl))));
     }
     return kExitDone;
 }

@@ -9,6 +9,7 @@
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
 #include "coordinator/guard/acl_words.hpp"
+#include "coordinator/preview/plan_previews.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -29,8 +30,6 @@ AdminCall acl_call(const char* prefix, const AclRequest& request) {
     return call;
 }
 
-}  // namespace
-
 std::string missing_acl_flags(const Json::Value& plan, ConfirmFlags confirmed) {
     std::vector<std::string> flags;
     if (weakens_security(plan) && !confirmed.allow_less_security) {
@@ -41,6 +40,8 @@ std::string missing_acl_flags(const Json::Value& plan, ConfirmFlags confirmed) {
     }
     return join(flags, " and ");
 }
+
+}  // namespace
 
 Result<void> confirm_acl_plan(const Json::Value& plan, ConfirmFlags confirmed, Terminal& terminal) {
     const auto flags = missing_acl_flags(plan, confirmed);

@@ -19,9 +19,6 @@ struct AclRequest {
     ConfirmFlags confirmed = {};
 };
 
-// Returns the flags that the effects of a plan still need, such as "--yes", or an empty text. Pure.
-std::string missing_acl_flags(const Json::Value& plan, ConfirmFlags confirmed);
-
 // Only its flag confirms that a resource is opened. A lockout can also be confirmed at a prompt.
 // Errors: refused (LESS_SECURITY, NOT_CONFIRMED).
 Result<void> confirm_acl_plan(const Json::Value& plan, ConfirmFlags confirmed, Terminal& terminal);

@@ -154,6 +154,9 @@ class RotateCommand {
 
   private:
     int rotate() {
+        if (read_.flag("dry-run")) {
+            return report_staged_dry_run(plan_staged(rotation_request(), choice_), terminal_);
+        }
         const bool is_local = site_of(folder_).deployment == Deployment::local;
         const auto absence = coordinator_absence(folder_);
         if (!absence) {
@@ -281,15 +284,19 @@ class RotateCommand {
                                "certificates refresh` does too"));
     }
 
-    Result<Json::Value> start_operation(const Coordinator& server) {
+    Json::Value rotation_request(std::optional<std::string> step = {}) const {
         const bool allow_unavailable = read_.flag("allow-unavailable");
         const auto reason = read_.text("reason");
-        auto request =
-            read_.flag("ca")
-                ? contract::request_body(contract::RotateCa{.allow_unavailable = allow_unavailable},
-                                         reason)
-                : contract::request_body(
-                      contract::RotateCertificates{read_.texts("node"), allow_unavailable}, reason);
+        return read_.flag("ca")
+                   ? contract::request_body(contract::RotateCa{std::move(step), allow_unavailable},
+                                            reason)
+                   : contract::request_body(
+                         contract::RotateCertificates{read_.texts("node"), allow_unavailable},
+                         reason);
+    }
+
+    Result<Json::Value> start_operation(const Coordinator& server) {
+        auto request = rotation_request();
         if (read_.flag("ca")) {
             TRY_VOID(check_waits(
                 waiting_.by_default(),
@@ -299,8 +306,7 @@ class RotateCommand {
         TRY_VOID(check_staged_plan(plan));
         step_ = parse_authority_step(plan["goal"]["step"].asString());
         if (step_) {
-            request = contract::request_body(
-                contract::RotateCa{plan["goal"]["step"].asString(), allow_unavailable}, reason);
+            request = rotation_request(plan["goal"]["step"].asString());
         }
         if (step_ == AuthorityStep::trust &&
             ask_coordinator(server, {.target = "/v1/health"}).value_or(Json::Value())["verdict"] !=
@@ -426,7 +432,8 @@ CommandSpec certificates_rotate_spec() {
                      .repeatable = true},
                     result_output()},
         .operation =
-            OperationSpec{.restarts = true,
+            OperationSpec{.plans = true,
+                          .restarts = true,
                           .timeout_help =
                               "Stop waiting after this long; implies --wait (default: one minute)",
                           .unavailable_help =

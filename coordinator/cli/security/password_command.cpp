@@ -16,6 +16,11 @@ int run_secrets_rotate(const Reader& read, const ClusterChoice& choice, Terminal
     PasswordRotation rotation{.allow_unavailable = read.flag("allow-unavailable"),
                               .waiting = read_waiting(read)};
     rotation.reason = read.text("reason").value_or(rotation.reason);
+    if (read.flag("dry-run")) {
+        const auto request = contract::request_body(
+            contract::RotatePassword{rotation.allow_unavailable}, rotation.reason);
+        return report_staged_dry_run(plan_staged(request, choice), terminal);
+    }
     return rotate_inter_broker_password(rotation, choice, terminal);
 }
 
@@ -51,7 +56,7 @@ std::vector<CommandSpec> password_rows() {
              "clients keep working: the nodes first accept both passwords, then use the new one, "
              "and then refuse the old one. If interrupted, run the command again.",
          .options = {result_output()},
-         .operation = OperationSpec{.waits = Waits::by_default, .restarts = true},
+         .operation = OperationSpec{.waits = Waits::by_default, .plans = true, .restarts = true},
          .examples = {{"ballast secrets rotate", "Lock a removed host out of Kafka"}},
          .exit_codes = {{0, "the old password no longer works"},
                         {1, "the operation was paused, halted or cancelled"},

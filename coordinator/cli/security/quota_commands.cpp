@@ -8,9 +8,11 @@
 #include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/cli/output/preview_page.hpp"
 #include "coordinator/cli/output/table.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
 #include "coordinator/guard/quota_words.hpp"
+#include "coordinator/preview/plan_previews.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -66,11 +68,12 @@ Result<int> run_quota_set(const Reader& read, const ClusterChoice& choice, Termi
     TRY(const auto done,
         call_admin(choice, {.method = "POST", .path = "/v1/quotas", .body = body}));
     terminal.result() = done;
+    if (options.dry_run) {
+        return report_dry_run(preview_in(done, quota_preview), terminal);
+    }
     terminal.write(fmt::format("quota for {}\n", printable(describe_quota_change(done))));
     print_each_warning(terminal, done["warnings"]);
-    terminal.write(options.dry_run
-                       ? "Kafka would accept this change; nothing was changed (dry run)\n"
-                       : "done\n");
+    terminal.write("done\n");
     return kExitDone;
 }
 

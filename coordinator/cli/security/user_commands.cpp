@@ -16,6 +16,7 @@
 #include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/cli/output/preview_page.hpp"
 #include "coordinator/cli/output/table.hpp"
 #include "coordinator/cli/security/client_config_command.hpp"
 #include "coordinator/cli/security/user_copies.hpp"
@@ -154,6 +155,19 @@ Result<int> run_user_rotate(const Reader& read, const ClusterChoice& choice, Ter
 
 Result<int> run_user_delete(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const bool keeps_acls = read.flag("keep-acls");
+    const AdminCall plan{
+        .method = "POST",
+        .path = "/v1/plan/users/delete",
+        .body = json_object({{"name", read.argument()}, {"keep_acls", keeps_acls}})};
+    if (read.flag("dry-run")) {
+        return report_dry_run(call_admin(choice, plan), terminal);
+    }
+    if (!read.flag("yes") && terminal.can_ask()) {
+        // Whatever makes this fail also answers the deletion, unless the coordinator is older.
+        if (const auto planned = call_admin(choice, plan)) {
+            print_preview(preview_from_json((*planned)["preview"]), false, read.output(), terminal);
+        }
+    }
     TRY_VOID(confirm_irreversible(
         fmt::format("This revokes the credentials of {}{}, and disconnects its clients.",
                     read.argument(), keeps_acls ? "" : ", removes its allow ACLs and quotas"),
@@ -243,6 +257,7 @@ CommandSpec user_delete_spec() {
             .options = {{.name = "keep-acls",
                          .value = flag(),
                          .help = "Keep the ACLs and quotas, for a new user of the same name"},
+                        dry_run(),
                         result_output()},
             .confirms = kDoNotAsk,
             .examples = {{"ballast user delete billing", "Delete the user billing"}},

@@ -11,7 +11,9 @@
 #include "common/base/units.hpp"
 #include "common/cluster/node_state.hpp"
 #include "common/kafka/features.hpp"
+#include "coordinator/cli/output/preview_page.hpp"
 #include "coordinator/cli/output/table.hpp"
+#include "coordinator/preview/plan_previews.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -30,11 +32,6 @@ std::string names(const Json::Value& list) {
         found.push_back(printable(name.asString()));
     }
     return fmt::format("{}", fmt::join(found, ", "));
-}
-
-std::string seconds(const Json::Value& value, const char* name) {
-    return format_duration(
-        std::chrono::seconds(value[name].isNumeric() ? value[name].asInt64() : 0));
 }
 
 std::string facts_age(const Json::Value& answer) {
@@ -328,50 +325,7 @@ std::string may_stop_page(const Json::Value& answer, const Terminal& terminal) {
 }
 
 std::string plan_page(const Json::Value& plan, const Terminal& terminal) {
-    std::string out;
-    if (!plan["batches"].empty()) {
-        Table table({{.title = "BATCH", .right = true},
-                     {.title = "EXPECTED", .right = true},
-                     {.title = "NODES"},
-                     {.title = "WHY"}});
-        for (const auto& batch : plan["batches"]) {
-            table.add({{number(batch, "number")},
-                       {seconds(batch, "expected_seconds")},
-                       {names(batch["nodes"])},
-                       {text_member(batch, "why"), Colour::dim}});
-        }
-        out += table.render(terminal);
-    }
-    if (plan["last"].isObject()) {
-        out += fmt::format("\nlast: {}: {}\n", text_member(plan["last"], "node"),
-                           text_member(plan["last"], "why"));
-    }
-    if (!plan["costs"].empty()) {
-        out += "\nunavailable during the restart (allowed by --allow-unavailable):\n" +
-               blocker_lines(plan["costs"], terminal, Colour::yellow);
-    }
-    if (!plan["refused"].empty()) {
-        out += plan["batches"].empty() ? "" : "\n";
-        out += "refused:\n";
-        for (const auto& blocker : plan["refused"]) {
-            const auto node = text_member(blocker, "node");
-            out += fmt::format("  {}{}  {}\n", node.empty() ? "" : node + "  ",
-                               terminal.paint(Colour::red, text_member(blocker, "code")),
-                               text_member(blocker, "message"));
-        }
-    }
-    if (!plan["refused"].empty() && !plan["batches"].empty()) {
-        out += fmt::format("`ballast {}` would be refused and would restart no node\n",
-                           plan.isMember("kafka_version") ? "upgrade" : "roll");
-    }
-    for (Json::ArrayIndex i = 0; i < plan["notes"].size(); ++i) {
-        out +=
-            fmt::format("{}note: {}\n", i == 0 ? "\n" : "", printable(plan["notes"][i].asString()));
-    }
-    return out + (plan["batches"].empty()
-                      ? fmt::format("\nthis plan restarts no node ({})\n", facts_age(plan))
-                      : fmt::format("\nexpected duration: {} ({})\n",
-                                    seconds(plan, "expected_seconds"), facts_age(plan)));
+    return preview_page(preview_in(plan, roll_preview), terminal);
 }
 
 }  // namespace ballast::cli

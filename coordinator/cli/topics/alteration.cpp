@@ -5,8 +5,10 @@
 #include "common/base/display_width.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/cli/output/preview_page.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
 #include "coordinator/cli/topics/topic_output.hpp"
+#include "coordinator/preview/plan_previews.hpp"
 
 namespace ballast::cli {
 
@@ -19,15 +21,10 @@ int run_alteration(const Reader& read, const ClusterChoice& choice, Terminal& te
         return report_error(terminal, change.error());
     }
     const bool for_people = read.output() == OutputFormat::text;
-    if (for_people) {
-        terminal.write(render_change(*change, read.output()));
-    }
-    print_each_warning(terminal, (*change)["warnings"]);
-    for (const auto& loss : (*change)["losses"]) {
-        print_warning(terminal, "this may lose records: " + loss.asString());
-    }
-    if (!read.flag("dry-run") && !(*change)["summary"].empty()) {
-        const auto harm = harm_to_confirm(*change);
+    const auto preview = preview_in(*change, alteration_preview);
+    print_preview(preview, read.flag("dry-run"), read.output(), terminal);
+    if (!read.flag("dry-run") && !preview.changes_nothing) {
+        const auto& harm = preview.confirmation;
         if (!harm.empty() && !read.flag("yes") && !terminal.confirm(harm, name)) {
             return report_error(
                 terminal, {ErrorKind::refused, "not confirmed: nothing was altered", {}},
@@ -42,11 +39,14 @@ int run_alteration(const Reader& read, const ClusterChoice& choice, Terminal& te
         }
         print_new_warnings(terminal, plan, *change);
     }
-    terminal.write(for_people ? fmt::format("{} {} {}\n", noun, printable(name),
-                                            (*change)["summary"].empty()    ? "is unchanged"
-                                            : (*change)["altered"].asBool() ? "altered"
-                                                                            : "would be altered")
-                              : render_change(*change, read.output()));
+    if (!for_people) {
+        terminal.write(render_change(*change, read.output()));
+    } else if (!preview.changes_nothing) {
+        terminal.write(fmt::format("{} {} {}\n", noun, printable(name),
+                                   (*change)["altered"].asBool() ? "altered"
+                                   : read.flag("dry-run")        ? "would be altered"
+                                                                 : "is unchanged"));
+    }
     return kExitDone;
 }
 

@@ -7,7 +7,6 @@
 #include "common/base/display_width.hpp"
 #include "common/base/json_array.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
-#include "coordinator/guard/effect.hpp"
 
 namespace ballast::cli {
 
@@ -63,36 +62,11 @@ void print_each_warning(Terminal& terminal, const Json::Value& warnings) {
     }
 }
 
-namespace {
-
-bool effect_blocks_writes(const Json::Value& effect) {
-    return effect["kind"] == "locks_clients_out" && effect["key"] == guard::kMinIsrKey;
-}
-
-}  // namespace
-
 bool weakens_security(const Json::Value& plan) {
     const auto& effects = plan["effects"];
     return std::any_of(effects.begin(), effects.end(), [](const Json::Value& effect) {
         return effect["kind"] == "weakens_security";
     });
-}
-
-std::string harm_to_confirm(const Json::Value& plan) {
-    const auto& effects = plan["effects"];
-    const bool blocks = std::any_of(effects.begin(), effects.end(), effect_blocks_writes);
-    if (plan["losses"].empty()) {
-        const bool asks =
-            std::any_of(effects.begin(), effects.end(), [](const Json::Value& effect) {
-                return effect["kind"] != "weakens_security" && effect["needs_consent"].asBool();
-            });
-        if (blocks) {
-            return "Writes may fail.";
-        }
-        return asks ? "This locks clients out, adds partitions or ends an override, as shown above."
-                    : "";
-    }
-    return blocks ? "Records may be lost, and writes may fail." : "Records may be lost.";
 }
 
 void accept_losses(Json::Value& request, const Json::Value& plan, bool has_yes) {

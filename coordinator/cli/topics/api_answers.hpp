@@ -29,8 +29,6 @@ std::string number_cell(const Json::Value& number);
 
 void print_each_warning(Terminal& terminal, const Json::Value& warnings);
 
-// Returns what the user must confirm before the plan is applied, or an empty text.
-std::string harm_to_confirm(const Json::Value& plan);
 // That needs a flag of its own, so check it before accept_losses().
 bool weakens_security(const Json::Value& plan);
 

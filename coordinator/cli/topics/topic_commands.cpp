@@ -13,6 +13,7 @@
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/cli/output/preview_page.hpp"
 #include "coordinator/cli/topics/alteration.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
 #include "coordinator/cli/topics/producers_command.hpp"
@@ -91,6 +92,11 @@ Result<int> run_topic_create(const Reader& read, const ClusterChoice& choice, Te
     if (const auto factor = read.integer("replication-factor")) {
         body["replication_factor"] = *factor;
     }
+    if (read.flag("dry-run")) {
+        return report_dry_run(
+            call_admin(choice, {.method = "POST", .path = "/v1/plan/topics", .body = body}),
+            terminal);
+    }
     TRY(const auto answer,
         call_admin(choice, {.method = "POST", .path = "/v1/topics", .body = body}));
     print_each_warning(terminal, answer["warnings"]);
@@ -152,6 +158,13 @@ int run_topic_alter(const Reader& read, const ClusterChoice& choice, Terminal& t
     return run_alteration(read, choice, terminal, "topic", std::move(call));
 }
 
+Result<Json::Value> plan_deletion(const Reader& read, const ClusterChoice& choice) {
+    return call_admin(choice,
+                      {.method = "POST",
+                       .path = fmt::format("/v1/plan/topics/{}/delete", read.argument()),
+                       .body = json_object({{"allow_internal", read.flag("allow-internal")}})});
+}
+
 // Nobody is asked to confirm a deletion that would be refused.
 Result<bool> confirm_deletion(const Reader& read, const ClusterChoice& choice, AdminCall& deletion,
                               Terminal& terminal) {
@@ -164,6 +177,10 @@ Result<bool> confirm_deletion(const Reader& read, const ClusterChoice& choice, A
     if (!read.flag("allow-internal")) {
         TRY_VOID(check_not_internal(topic, Deed::remove));
     }
+    // Whatever makes this fail also answers the deletion, unless the coordinator is older.
+    if (const auto plan = plan_deletion(read, choice)) {
+        print_preview(preview_from_json((*plan)["preview"]), false, read.output(), terminal);
+    }
     const auto harm = internal_topic_harm(topic, Deed::remove);
     return terminal.confirm(fmt::format("This deletes the topic {} and all its records{}{}.", name,
                                         harm.empty() ? "" : ": ", harm),
@@ -172,6 +189,9 @@ Result<bool> confirm_deletion(const Reader& read, const ClusterChoice& choice, A
 
 Result<int> run_topic_delete(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto& name = read.argument();
+    if (read.flag("dry-run")) {
+        return report_dry_run(plan_deletion(read, choice), terminal);
+    }
     AdminCall call{.method = "DELETE", .path = "/v1/topics/" + name, .query = {{"confirm", name}}};
     TRY(const auto confirmed,
         read.flag("yes") ? Result<bool>(true) : confirm_deletion(read, choice, call, terminal));
@@ -221,6 +241,7 @@ CommandSpec topic_create_spec() {
                       "compared nor changed"},
              allow_internal("Create an internal topic with a retention limit, although Kafka then "
                             "loses state"),
+             dry_run(),
              output({"text", "json", "yaml"})},
         .examples = {{"ballast topic create orders --partitions 12",
                       "Create a topic with 12 partitions"},
@@ -288,15 +309,16 @@ CommandSpec topic_delete_spec() {
         .run = reporting<run_topic_delete>,
         .summary = "Delete a topic and its records",
         .text =
-            "The command asks you to confirm by typing the topic's name. An internal topic, such "
+            "The command shows the topic's size and its groups, and asks you to confirm by typing "
+            "the topic's name. An internal topic, such "
             "as __consumer_offsets, also needs --allow-internal.",
         .arguments = {{.value = value(ValueKind::topic, "NAME"), .help = "Name of the topic"}},
         .options = {allow_internal(
                         "Delete an internal topic, and the state that Kafka keeps in it"),
-                    output({"text", "json", "yaml"})},
+                    dry_run(), output({"text", "json", "yaml"})},
         .confirms = kDoNotAsk,
         .examples = {{"ballast topic delete orders --yes", "Delete a topic without confirmation"}},
-        .exit_codes = {{0, "the topic was deleted"},
+        .exit_codes = {{0, "the topic was deleted, or the dry run succeeded"},
                        {1, "the topic does not exist"},
                        {3, "no broker responded"},
                        {4, "the change was not confirmed, or Kafka rejected it"},

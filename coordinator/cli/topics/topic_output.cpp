@@ -143,18 +143,11 @@ std::string render_topic(const Json::Value& topic, OutputFormat format, const Te
 }
 
 std::string render_change(const Json::Value& change, OutputFormat format) {
-    if (format != OutputFormat::text) {
-        auto answer = change.isMember("group")
-                          ? pick_members(change, {"group", "altered"})
-                          : pick_members(change, {"topic", "altered", "partitions"});
-        answer["config"] = pick_from_each(change["config"], {"name", "from", "to"});
-        return structured_text(answer, format);
-    }
-    std::string out;
-    for (const auto& line : change["summary"]) {
-        out += fmt::format("  {}\n", printable(line.asString()));
-    }
-    return out;
+    auto answer = change.isMember("group")
+                      ? pick_members(change, {"group", "altered"})
+                      : pick_members(change, {"topic", "altered", "partitions"});
+    answer["config"] = pick_from_each(change["config"], {"name", "from", "to"});
+    return structured_text(answer, format);
 }
 
 std::string render_troubled_topics(const Json::Value& topics, OutputFormat format,

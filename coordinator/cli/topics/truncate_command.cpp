@@ -4,12 +4,12 @@
 
 #include <limits>
 
-#include "common/base/display_width.hpp"
-#include "common/base/plural.hpp"
 #include "coordinator/admin/topics/refusals.hpp"
 #include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/cli/output/preview_page.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
+#include "coordinator/preview/plan_previews.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -31,30 +31,10 @@ Json::Value truncation_plan_request(const Reader& read) {
     return body;
 }
 
-std::string truncation_preview(const Json::Value& plan) {
-    auto text = fmt::format(
-        "This deletes at most {} in {} of {}{}.\n", counted(plan["records"].asInt64(), "record"),
-        counted(plan["offsets"].size(), "partition"), plan["topic"].asString(),
-        plan["bytes"].isNull()
-            ? ""
-            : fmt::format(", about {} in all replicas", rounded_size(plan["bytes"].asInt64())));
-    for (const auto& group : plan["groups"]) {
-        text += fmt::format("  The group {} has not read up to {} of them.\n",
-                            printable(group["name"].asString()), group["unread"].asInt64());
-    }
-    return text;
-}
-
 Result<void> apply_truncation(const Reader& read, const ClusterChoice& choice,
-                              const Json::Value& plan, Terminal& terminal) {
+                              const Json::Value& plan, const std::string& question,
+                              Terminal& terminal) {
     const auto& name = read.argument();
-    const auto preview = read.output() == OutputFormat::text ? "" : truncation_preview(plan);
-    const auto unchecked = plan["unchecked_records"].asInt64();
-    const auto question = fmt::format(
-        "{}{}This cannot be undone.", preview,
-        unchecked > 0
-            ? fmt::format("The age of up to {} was not checked. ", counted(unchecked, "record"))
-            : "");
     if (!read.flag("yes") && !terminal.confirm(question, name)) {
         return fail(ErrorKind::refused,
                     "not confirmed: nothing was deleted; type the topic's name at the prompt, or "
@@ -75,13 +55,10 @@ Result<int> run_topic_truncate(const Reader& read, const ClusterChoice& choice,
                                        .body = truncation_plan_request(read)}));
     const bool is_text = read.output() == OutputFormat::text;
     const bool is_empty = plan["offsets"].empty();
-    if (is_text) {
-        terminal.write(is_empty ? fmt::format("topic {} has no records to delete\n", name)
-                                : truncation_preview(plan));
-    }
-    print_each_warning(terminal, plan["warnings"]);
+    const auto preview = preview_in(plan, truncation_preview);
+    print_preview(preview, read.flag("dry-run"), read.output(), terminal);
     if (!is_empty && !read.flag("dry-run")) {
-        TRY_VOID(apply_truncation(read, choice, plan, terminal));
+        TRY_VOID(apply_truncation(read, choice, plan, preview.confirmation, terminal));
         plan["truncated"] = true;
     }
     if (!is_text) {
@@ -90,9 +67,8 @@ Result<int> run_topic_truncate(const Reader& read, const ClusterChoice& choice,
                                 "space", "unchecked_records", "emptied_partitions"}),
             read.output()));
     } else if (!is_empty) {
-        terminal.write(fmt::format("topic {} {}truncated\n{}\n", name,
-                                   read.flag("dry-run") ? "would be " : "",
-                                   printable(plan["space"].asString())));
+        terminal.write(
+            fmt::format("topic {} {}truncated\n", name, read.flag("dry-run") ? "would be " : ""));
     }
     if (plan["is_unfinished"].asBool() && !read.flag("dry-run")) {
         print_problem(terminal, "not all records before that time were deleted; see the warning");

@@ -198,8 +198,7 @@ Refusal refusal_by(const Operation& other) {
             "{} is {}, and only one operation can be active at a time{}", other.id,
             to_lower(to_string(other.state)),
             may_be_superseded(other)
-                ? "; let it finish, cancel it, or replace it with --supersede where the "
-                  "command has that option (`supersede` in the API)"
+                ? "; let it finish, or cancel it"
                 : "; wait for it, or cancel it, which lets the nodes in progress finish first"));
     told.operation = other.id;
     return told;
@@ -211,27 +210,9 @@ Refusal key_reused_by(const Operation& other) {
         "this Idempotency-Key was already used for a different request, which started " + other.id);
 }
 
-OperationBook::OperationBook(std::vector<Operation> kept)
-    : operations_(std::make_move_iterator(kept.begin()), std::make_move_iterator(kept.end())) {}
-
-std::expected<OperationBook::Begun, Refusal> OperationBook::begin(const OperationRequest& request,
-                                                                  const ClusterView& view,
-                                                                  WallTime now) {
-    if (const auto* const known = find_key(request.key)) {
-        if (is_same(*known, request)) {
-            return Begun{.operation = known, .fresh = false};
-        }
-        return std::unexpected(key_reused_by(*known));
-    }
-    const auto* const obstacle = obstacle_to(request);
-    // Only the sole unfinished operation can be superseded.
-    if (obstacle != nullptr && (!((request.supersede && may_be_superseded(*obstacle)) ||
-                                  yields_to_repair(*obstacle, request.work, view)) ||
-                                find_active(operations_, true) != nullptr)) {
-        return std::unexpected(refusal_by(*obstacle));
-    }
-    auto* const other = obstacle == nullptr ? nullptr : worker();
-    const auto plan =
+std::expected<RollPlan, Refusal> plan_turns(const OperationRequest& request,
+                                            const ClusterView& view) {
+    auto plan =
         request.staged ? RollPlan{} : row_of(request.work.kind).plan(view, request.work.options);
     if (!plan.refused.empty()) {
         auto told =
@@ -247,7 +228,7 @@ std::expected<OperationBook::Begun, Refusal> OperationBook::begin(const Operatio
         auto allowing = request.work.options;
         if (!std::exchange(allowing.allow_unavailable, true) &&
             row_of(request.work.kind).plan(view, allowing).refused.empty()) {
-            told.error.message += "; --allow-unavailable accepts this downtime";
+            told.error.advice = "{allow_unavailable} accepts this downtime";
         }
         told.blockers = plan.refused;
         return std::unexpected(std::move(told));
@@ -256,6 +237,44 @@ std::expected<OperationBook::Begun, Refusal> OperationBook::begin(const Operatio
         return std::unexpected(
             refusal("NOTHING_TO_DO", "no node of the cluster matches the request"));
     }
+    return plan;
+}
+
+std::expected<void, Refusal> OperationBook::check_has_room(const OperationRequest& request,
+                                                           const ClusterView& view) const {
+    const auto* const obstacle = obstacle_to(request);
+    if (obstacle == nullptr) {
+        return {};
+    }
+    // Only the sole unfinished operation can be superseded.
+    const bool is_alone = find_active(operations_, true) == nullptr;
+    const bool may_go = is_alone && may_be_superseded(*obstacle);
+    if ((may_go && request.supersede) ||
+        (is_alone && yields_to_repair(*obstacle, request.work, view))) {
+        return {};
+    }
+    auto told = refusal_by(*obstacle);
+    if (may_go && !request.staged && request.work.kind != OperationKind::drain) {
+        told.error.advice = "where it is offered, {supersede} replaces that operation";
+    }
+    return std::unexpected(std::move(told));
+}
+
+OperationBook::OperationBook(std::vector<Operation> kept)
+    : operations_(std::make_move_iterator(kept.begin()), std::make_move_iterator(kept.end())) {}
+
+std::expected<OperationBook::Begun, Refusal> OperationBook::begin(const OperationRequest& request,
+                                                                  const ClusterView& view,
+                                                                  WallTime now) {
+    if (const auto* const known = find_key(request.key)) {
+        if (is_same(*known, request)) {
+            return Begun{.operation = known, .fresh = false};
+        }
+        return std::unexpected(key_reused_by(*known));
+    }
+    TRY_VOID(check_has_room(request, view));
+    auto* const other = obstacle_to(request) == nullptr ? nullptr : worker();
+    TRY(const auto plan, plan_turns(request, view));
     const auto number = operations_.empty() ? 1 : operations_.back().number + 1;
     if (other != nullptr) {
         apply(*other, OperationEvent::cancel, now,

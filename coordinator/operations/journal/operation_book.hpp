@@ -49,14 +49,17 @@ bool is_stalled_maintenance(const Operation& operation);
 struct Refusal {
     Error error;
     std::vector<Blocker> blockers;
-    std::string operation;        // the one that is in the way
-    std::string api_advice = {};  // It tells a client of the HTTP API how to confirm the change.
+    std::string operation;  // the one that is in the way
 };
 
 // OPERATION_ACTIVE.
 Refusal refusal_by(const Operation& other);
 // KEY_REUSED.
 Refusal key_reused_by(const Operation& other);
+
+// Plans the turns of the nodes. Codes: NOTHING_TO_DO, NOT_SAFE, NOT_KNOWN.
+std::expected<RollPlan, Refusal> plan_turns(const OperationRequest& request,
+                                            const ClusterView& view);
 
 class OperationBook {
   public:
@@ -73,6 +76,10 @@ class OperationBook {
     // Codes: OPERATION_ACTIVE, KEY_REUSED, NOTHING_TO_DO, NOT_SAFE, NOT_KNOWN.
     std::expected<Begun, Refusal> begin(const OperationRequest& request, const ClusterView& view,
                                         WallTime now);
+
+    // Refused with OPERATION_ACTIVE if another operation is in the way.
+    std::expected<void, Refusal> check_has_room(const OperationRequest& request,
+                                                const ClusterView& view) const;
 
     // It would be refused for nothing but what is not known, and may be in a moment.
     bool lacks_facts(const OperationRequest& request, const ClusterView& view) const;

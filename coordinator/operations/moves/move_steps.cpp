@@ -121,7 +121,7 @@ bool go_on_moving(Operation& operation, MoveState& moving, const Situation& now,
                               .message = fmt::format(
                                   "client writes use {}/s of a broker's throttle of {}/s, so the "
                                   "new replicas may never catch up. Cancel the operation and start "
-                                  "it again with a higher --throttle or with --throttle auto",
+                                  "it again with a higher throttle, or with the automatic one",
                                   rounded_size(moving.inbound), rounded_size(limit))});
     }
     if (!keep_limits(operation, moving, now, step) || operation.state == OperationState::pausing) {

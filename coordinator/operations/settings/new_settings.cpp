@@ -237,7 +237,8 @@ class Rollout {
             }
         }
         if (outcome == Outcome::failed && acts(operation_.state)) {
-            begin_undo(kClientErrors, failure + " (--allow-client-errors accepts that)");
+            begin_undo(kClientErrors,
+                       failure + " (`ballast apply --allow-client-errors` accepts that)");
         }
         return outcome;
     }

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "common/base/advice.hpp"
 #include "common/base/text.hpp"
 #include "common/document/protocol_version.hpp"
 #include "coordinator/guard/effect.hpp"
@@ -48,11 +49,9 @@ Result<void> check_confirmed(const DocumentChange& change, Confirmations given) 
                     kLessSecurity);
     }
     if (!change.blocks_writes.empty() && !given.blocked_writes) {
-        return fail(
-            ErrorKind::refused,
-            change.blocks_writes +
-                "; wait until they are, or confirm it with `ballast apply --allow-unavailable`",
-            kBlocksWrites);
+        return std::unexpected(lifted_by(
+            {ErrorKind::refused, change.blocks_writes + "; wait until they are", kBlocksWrites},
+            "allow_unavailable"));
     }
     return {};
 }

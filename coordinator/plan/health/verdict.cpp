@@ -62,11 +62,13 @@ constexpr std::array<TroubleRow, kTroubleKinds> kTroubles{{
      "a reassignment is in progress for {}", ""},
     {Trouble::rf_one, "RF_ONE", Severity::info, true, false,
      "the replication factor of {} is 1, so a restart of the broker makes the data unavailable",
-     "raise the replication factor, or accept the downtime with --allow-unavailable"},
+     "raise the replication factor, or accept the downtime with "
+     "`ballast roll --allow-unavailable`"},
     {Trouble::rf_at_min_isr, "RF_AT_MIN_ISR", Severity::info, true, true,
      "the replication factor of {} is not higher than min.insync.replicas, so writes with acks=all "
      "fail whenever one of the brokers restarts",
-     "raise the replication factor, or accept the downtime with --allow-unavailable"},
+     "raise the replication factor, or accept the downtime with "
+     "`ballast roll --allow-unavailable`"},
 }};
 
 constexpr const char* kLacksReplicas =
@@ -401,7 +403,8 @@ void add_ensemble(const ClusterView& view, const Ensemble& ensemble,
             fmt::format(
                 "the quorum has only {}, so it is unavailable during each restart of a member",
                 counted(ensemble.wanted, member)),
-            "run three members, or accept the downtime with --allow-unavailable");
+            "run three members, or accept the downtime with "
+            "`ballast roll --allow-unavailable`");
     }
     if (!ensemble.leader) {
         add(ensemble.code("LEADER_UNKNOWN"), Severity::warning,

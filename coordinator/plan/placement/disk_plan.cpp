@@ -54,7 +54,7 @@ void plan_broker(const NodeView& node, const kafka::LogDirs& directories,
             refuse("NO_PLACE",
                    fmt::format("{} would stay in {}, because no other log directory is uncordoned "
                                "and has enough "
-                               "space, or --exclude names the topic",
+                               "space, or the topic is excluded",
                                words(left), emptied->path),
                    left);
         }

@@ -136,7 +136,8 @@ std::vector<Blocker> check_leaders(const KafkaView& kafka, std::vector<Partition
     }
     return {{.code = "NO_LEADER",
              .message = fmt::format("there is no live leader to copy from for {}: start the broker "
-                                    "that has the data, or leave the topic out (--exclude TOPIC)",
+                                    "that has the data, or leave the topic out with "
+                                    "`ballast rebalance --exclude TOPIC`",
                                     words(leaderless)),
              .partitions = leaderless}};
 }

@@ -229,7 +229,8 @@ class Maker {
                 plan_.refused.push_back(
                     blocker("BROKER_DOWN",
                             fmt::format("kafka-{0} is not serving; start it, or re-create its "
-                                        "replicas on other brokers with --leave kafka-{0}",
+                                        "replicas on other brokers with "
+                                        "`ballast rebalance --leave kafka-{0}`",
                                         id),
                             fmt::format("kafka-{}", id)));
             }

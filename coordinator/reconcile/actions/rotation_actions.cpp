@@ -4,6 +4,7 @@
 
 #include <utility>
 
+#include "common/base/advice.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/admin/certificates/rotation.hpp"
@@ -123,11 +124,12 @@ Result<void> check_pods_can_be_replaced(const ActionContext& context, const Goal
              .refused.empty()) {
         return {};
     }
-    return fail(ErrorKind::refused,
-                fmt::format("nothing was changed, because the rotation replaces the pods, and {}; "
-                            "to accept that, add --allow-unavailable",
-                            refused.front().message),
-                "NOT_SAFE");
+    return std::unexpected(
+        lifted_by({ErrorKind::refused,
+                   "nothing was changed, because the rotation replaces the pods, and " +
+                       refused.front().message,
+                   "NOT_SAFE"},
+                  "allow_unavailable"));
 }
 
 Result<Prepared<contract::NoDetails>> checked_rotation(const ActionContext& context, Goal goal) {

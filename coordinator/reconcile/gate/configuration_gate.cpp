@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 #include <algorithm>
+#include "common/base/advice.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/document/listener_pairs.hpp"
@@ -27,12 +28,6 @@
 namespace ballast::coordinator {
 namespace {
 
-std::unexpected<Refusal> unconfirmed_in_api(Error error, std::string_view member) {
-    auto refusal = refused(std::move(error));
-    refusal.error().api_advice = fmt::format("set /{} to true to confirm it", member);
-    return refusal;
-}
-
 Gated<void> check_consent(const DocumentChange& change, const Work& work) {
     auto confirmed = check_confirmed(change, {.loss = work.document.accepts_loss,
                                               .less_security = work.document.accepts_less_security,
@@ -43,7 +38,7 @@ Gated<void> check_consent(const DocumentChange& change, const Work& work) {
     const auto& error = confirmed.error();
     const auto* const member =
         error.code == kMayLoseRecords ? "accept_loss" : "accept_less_security";
-    return error.code == kBlocksWrites ? refused(error) : unconfirmed_in_api(error, member);
+    return refused(error.code == kBlocksWrites ? error : lifted_by(error, member));
 }
 
 namespace net = boost::asio;
@@ -226,18 +221,18 @@ Gated<void> check_lasting_effects(const ReviewedChange& reviewed, const Operatio
         return {};  // The consent to an operation covers its stages.
     }
     if (!reviewed.client_errors.empty() && !request.work.options.allow_client_errors) {
-        return unconfirmed_in_api(
-            {ErrorKind::refused,
-             "this change cuts off clients (" + join(reviewed.client_errors, "; ") + ")",
-             kClientErrors},
-            "allow_client_errors");
+        return refused(
+            lifted_by({ErrorKind::refused,
+                       "this change cuts off clients (" + join(reviewed.client_errors, "; ") + ")",
+                       kClientErrors},
+                      "allow_client_errors"));
     }
     if (auto effect = irreversible_step(reviewed.change);
         !effect.empty() && !request.accepts_irreversible) {
         effect.pop_back();
-        return unconfirmed_in_api(
+        return refused(lifted_by(
             {ErrorKind::refused, "this change cannot be undone (" + effect + ")", "IRREVERSIBLE"},
-            "accept_irreversible");
+            "accept_irreversible"));
     }
     return {};
 }
@@ -247,13 +242,15 @@ std::unexpected<Refusal> refuse_while_running(const ReviewedChange& reviewed) {
     for (auto& blocker : blockers) {
         blocker.code.clear();
     }
-    return refused(
-        {ErrorKind::refused,
-         reviewed.scaled ? "this configuration changes the number of nodes; set /accept_scale to "
-                           "true to start a scale operation"
-                         : "some of these changes cannot be applied while the cluster is running",
-         "NOT_WHILE_IT_RUNS"},
-        std::move(blockers));
+    const Error error{ErrorKind::refused,
+                      reviewed.scaled
+                          ? "this configuration changes the number of nodes"
+                          : "some of these changes cannot be applied while the cluster is running",
+                      "NOT_WHILE_IT_RUNS"};
+    return refused(reviewed.scaled
+                       ? with_advice(error, "use {accept_scale} to start a scale operation")
+                       : error,
+                   std::move(blockers));
 }
 
 }  // namespace
@@ -349,26 +346,54 @@ net::awaitable<std::vector<std::string>> review_as_scale(GateParts& parts, Revie
     co_return notes;
 }
 
+Gated<void> check_base(const GateParts& parts, const ReviewedChange& reviewed, int against) {
+    const auto& base = reviewed.base;
+    if (const auto stale = base ? why_stale(base->revision, base->overwritten) : "";
+        !stale.empty() && against == 0) {
+        return refused(with_advice({ErrorKind::refused, stale, "CHANGED_MEANWHILE"},
+                                   "to apply it anyway, give the current revision in {against}"));
+    }
+    if (const auto view = parts.view(); view && view->own.deployment == Deployment::kubernetes &&
+                                        with_running_listeners(reviewed.present, *view)) {
+        return refused({ErrorKind::refused,
+                        "the stored configuration is from before a switch of tls.replication; "
+                        "the coordinator adopts the nodes' listeners once no operation is "
+                        "unfinished, so try again then",
+                        "NOT_KNOWN"});
+    }
+    return {};
+}
+
+Gated<OperationRequest> settle_reviewed(const GateParts& parts, const ReviewedChange& reviewed,
+                                        OperationRequest request) {
+    const auto& [present, wanted, change, base, scaled, warnings, client_errors] = reviewed;
+    if (change.nodes.empty()) {
+        return refused(
+            {ErrorKind::refused, "the cluster already uses this configuration", "NOTHING_TO_DO"});
+    }
+    if (const auto may = guard::check_session_limits(
+            {.adds_super_user = request.is_session && !added_super_users(present, wanted).empty()});
+        !may) {
+        return refused(may.error());
+    }
+    TRY_VOID(check_consent(change, request.work));
+    TRY_VOID(check_lasting_effects(reviewed, request));
+    take_settings(change, request);
+    auto steps = plan_documents(present, wanted, *parts.view(), parts.operations.book());
+    if (steps.size() == 1) {
+        steps.front().nodes = change.nodes;
+    }
+    set_steps(request.work, present, std::move(steps));
+    return request;
+}
+
 net::awaitable<Gated<OperationRequest>> settle_document(GateParts& parts, OperationRequest request,
                                                         Asker asker) {
     auto& work = request.work;
     CO_TRY(const auto reviewed,
            co_await review_change(parts, work.document.text, work.document.against, asker));
     const auto& [present, wanted, change, base, scaled, warnings, client_errors] = reviewed;
-    if (const auto stale = base ? why_stale(base->revision, base->overwritten) : "";
-        !stale.empty() && work.document.against == 0) {
-        co_return refused({ErrorKind::refused,
-                           stale + ". Set /against to the current revision to apply it anyway",
-                           "CHANGED_MEANWHILE"});
-    }
-    if (const auto view = parts.view(); view && view->own.deployment == Deployment::kubernetes &&
-                                        with_running_listeners(present, *view)) {
-        co_return refused({ErrorKind::refused,
-                           "the stored configuration is from before a switch of tls.replication; "
-                           "the coordinator adopts the nodes' listeners once no operation is "
-                           "unfinished, so try again then",
-                           "NOT_KNOWN"});
-    }
+    CO_TRY_VOID(check_base(parts, reviewed, work.document.against));
     if (scaled && request.accepts_scale) {
         auto body =
             scale_body(*scaled, replicas_of(wanted, *scaled), work.options.allow_unavailable);
@@ -394,24 +419,7 @@ net::awaitable<Gated<OperationRequest>> settle_document(GateParts& parts, Operat
             co_return refused({ErrorKind::refused, join(missing, "; "), "KAFKA_MISSING"});
         }
     }
-    if (change.nodes.empty()) {
-        co_return refused(
-            {ErrorKind::refused, "the cluster already uses this configuration", "NOTHING_TO_DO"});
-    }
-    if (const auto may = guard::check_session_limits(
-            {.adds_super_user = request.is_session && !added_super_users(present, wanted).empty()});
-        !may) {
-        co_return refused(may.error());
-    }
-    CO_TRY_VOID(check_consent(change, work));
-    CO_TRY_VOID(check_lasting_effects(reviewed, request));
-    take_settings(change, request);
-    auto steps = plan_documents(present, wanted, *parts.view(), parts.operations.book());
-    if (steps.size() == 1) {
-        steps.front().nodes = change.nodes;
-    }
-    set_steps(work, present, std::move(steps));
-    co_return request;
+    co_return settle_reviewed(parts, reviewed, std::move(request));
 }
 
 net::awaitable<Gated<OperationRequest>> settle_reset(GateParts& parts, OperationRequest request) {

@@ -34,6 +34,11 @@ boost::asio::awaitable<std::vector<std::string>> review_as_scale(GateParts& part
                                                                  ReviewedChange& reviewed,
                                                                  Role role);
 
+// These are the first and the last checks of settle_document(), which a preview repeats.
+Gated<void> check_base(const GateParts& parts, const ReviewedChange& reviewed, int against);
+Gated<OperationRequest> settle_reviewed(const GateParts& parts, const ReviewedChange& reviewed,
+                                        OperationRequest request);
+
 // Completes a request to apply `work.document.text` with its steps and the nodes that restart.
 boost::asio::awaitable<Gated<OperationRequest>> settle_document(GateParts& parts,
                                                                 OperationRequest request,

@@ -56,22 +56,11 @@ guard::OperationRisks risks_of(const Work& work, const std::string& body) {
             .recovers_quorum = work.kind == OperationKind::recover_quorum};
 }
 
-net::awaitable<Gated<void>> check_cordons(GateParts& parts, std::vector<std::string> drained) {
-    const auto disks = co_await parts.disk_use();
-    if (auto blockers = cordons_against_drain(*parts.view(), disks, drained); !blockers.empty()) {
-        co_return refused({ErrorKind::refused, "these nodes cannot be drained", "NOT_SAFE"},
-                          std::move(blockers));
-    }
-    co_return Gated<void>{};
-}
-
 net::awaitable<Gated<Operation>> settle_and_begin(GateParts& parts, OperationRequest wanted,
                                                   Asker asker, std::string body) {
     const auto kind = wanted.work.kind;
-    if (wanted.is_session) {
-        if (const auto may = guard::check_session_limits(risks_of(wanted.work, body)); !may) {
-            co_return refused(may.error());
-        }
+    if (const auto may = check_session_may(wanted, body); !may) {
+        co_return refused(may.error());
     }
     // A repeated request would find a part of its work done, so it is not planned again.
     if (const auto* const known = parts.operations.book().find_key(wanted.key)) {
@@ -100,7 +89,7 @@ net::awaitable<Gated<Operation>> settle_and_begin(GateParts& parts, OperationReq
         CO_TRY(wanted, co_await settle_rebalance(parts, std::move(wanted)));
     } else if (!wanted.work.options.kafka_version.empty()) {
         CO_TRY(wanted, co_await settle_upgrade_roll(parts, std::move(wanted)));
-    } else if (kind == OperationKind::drain && parts.disk_use) {
+    } else if (kind == OperationKind::drain) {
         CO_TRY_VOID(co_await check_cordons(parts, wanted.work.options.nodes));
     }
     if (wanted.staged || kind == OperationKind::migrate) {
@@ -117,6 +106,23 @@ net::awaitable<Gated<Operation>> settle_and_begin(GateParts& parts, OperationReq
 }
 
 }  // namespace
+
+Result<void> check_session_may(const OperationRequest& wanted, const std::string& body) {
+    return wanted.is_session ? guard::check_session_limits(risks_of(wanted.work, body))
+                             : Result<void>();
+}
+
+net::awaitable<Gated<void>> check_cordons(GateParts& parts, std::vector<std::string> drained) {
+    if (!parts.disk_use) {
+        co_return Gated<void>{};
+    }
+    const auto disks = co_await parts.disk_use();
+    if (auto blockers = cordons_against_drain(*parts.view(), disks, drained); !blockers.empty()) {
+        co_return refused({ErrorKind::refused, "these nodes cannot be drained", "NOT_SAFE"},
+                          std::move(blockers));
+    }
+    co_return Gated<void>{};
+}
 
 std::vector<std::string> blocker_lines(const Refusal& refusal) {
     std::vector<std::string> lines;

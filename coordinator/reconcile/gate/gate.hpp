@@ -68,6 +68,12 @@ inline std::unexpected<Refusal> refused(Error error, std::vector<Blocker> blocke
 std::vector<std::string> blocker_lines(const Refusal& refusal);
 Error to_error(const Refusal& refusal);
 
+// Errors: as guard::check_session_limits().
+Result<void> check_session_may(const OperationRequest& wanted, const std::string& body);
+// Refuses a drain that the cordons of log directories would prevent.
+boost::asio::awaitable<Gated<void>> check_cordons(GateParts& parts,
+                                                  std::vector<std::string> drained);
+
 // The cluster itself asks for a rollback, or for the configuration of its chart.
 enum class Asker : std::uint8_t { person, cluster };
 

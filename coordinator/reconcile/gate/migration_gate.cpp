@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 #include <algorithm>
+#include "common/base/advice.hpp"
 #include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "common/document/migration.hpp"
@@ -72,13 +73,13 @@ net::awaitable<Result<void>> check_may_finalize(GateParts& parts, const Operatio
     if (compared ? compared->differences == 0 : compared.error().kind == ErrorKind::not_found) {
         co_return Result<void>{};
     }
-    co_return fail(
-        ErrorKind::refused,
-        fmt::format("finalizing cannot be undone, and {}\nSet /accept_metadata_changes to true to "
-                    "finalize anyway",
-                    compared ? compared->summary
-                             : "the metadata cannot be compared: " + compared.error().message),
-        "METADATA_DIFFERS");
+    co_return std::unexpected(
+        lifted_by({ErrorKind::refused,
+                   "finalizing cannot be undone, and " +
+                       (compared ? compared->summary
+                                 : "the metadata cannot be compared: " + compared.error().message),
+                   "METADATA_DIFFERS"},
+                  "accept_metadata_changes"));
 }
 
 net::awaitable<Gated<OperationRequest>> settle_migration(GateParts& parts,

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 #include <algorithm>
+#include "common/base/advice.hpp"
 #include "common/net/pause.hpp"
 #include "coordinator/admin/declared/folder_store.hpp"
 #include "coordinator/admin/declared/overrides.hpp"
@@ -63,10 +64,10 @@ net::awaitable<Gated<OperationRequest>> settle_rebalance(GateParts& parts,
                                      wanted.rebalance.disks ? "log directories" : "brokers"));
     }
     if (!plan.warnings.empty() && !wanted.rebalance.accepts_fewer_replicas) {
-        co_return refuse("FEWER_REPLICAS",
-                         "this lowers a replication factor: confirm it with --yes, or with "
-                         "accept_fewer_replicas in the request",
-                         std::move(plan.warnings));
+        co_return refused(
+            lifted_by({ErrorKind::refused, "this lowers a replication factor", "FEWER_REPLICAS"},
+                      "accept_fewer_replicas"),
+            std::move(plan.warnings));
     }
     // A stage that empties brokers or directories starts its rounds itself, between its checks.
     const auto& options = wanted.rebalance;

@@ -18,7 +18,8 @@ namespace net = boost::asio;
 
 // What a later stage would refuse is refused before the operation starts.
 net::awaitable<Result<void>> check_later_stages(GateParts& parts, const OperationRequest& wanted,
-                                                const Goal& goal) {
+                                                StagedPlan& staged) {
+    const auto& goal = staged.prepared.goal;
     if (wanted.work.kind == OperationKind::kraft_migration &&
         parse_migration_goal(goal.step) == MigrationGoal::finalize) {
         co_return co_await check_may_finalize(parts, wanted);
@@ -27,8 +28,8 @@ net::awaitable<Result<void>> check_later_stages(GateParts& parts, const Operatio
     if ((!drains && goal.log_dir.empty()) || parts.operations.book().active() != nullptr) {
         co_return Result<void>{};
     }
-    const auto plan = co_await plan_rebalance_now(
-        parts, drains ? RebalanceOptions{.leave = goal.leaving} : moves_out_of_log_dir(goal));
+    const auto& plan = staged.moves.emplace(co_await plan_rebalance_now(
+        parts, drains ? RebalanceOptions{.leave = goal.leaving} : moves_out_of_log_dir(goal)));
     if (plan.refused.empty()) {
         co_return Result<void>{};
     }
@@ -87,8 +88,7 @@ net::awaitable<Result<StagedPlan>> plan_staged(GateParts& parts, OperationReques
     }));
     CO_TRY(plan.prepared, std::move(prepared));
     if (!plan.prepared.refusal) {
-        if (const auto checked = co_await check_later_stages(parts, wanted, plan.prepared.goal);
-            !checked) {
+        if (const auto checked = co_await check_later_stages(parts, wanted, plan); !checked) {
             plan.prepared.refusal = checked.error();
         }
     }

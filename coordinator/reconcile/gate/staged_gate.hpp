@@ -12,7 +12,8 @@ boost::asio::awaitable<Result<document::Document>> document_for_stages(GateParts
 struct StagedPlan {
     PreparedGoal prepared;
     NodeControl control = NodeControl::coordinator;
-    std::string irreversible = {};  // as irreversible_effect()
+    std::string irreversible = {};            // as irreversible_effect()
+    std::optional<RebalancePlan> moves = {};  // These empty the leaving brokers or the directory.
 };
 
 // Runs the work on a worker thread. Errors: those of GateParts::administer and of the platform.

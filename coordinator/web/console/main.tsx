@@ -14,6 +14,7 @@ import { Security } from "./pages/security";
 import { Topic, Topics } from "./pages/topics";
 import { Login, useEvent, useIsOperator, useResource } from "./parts/api";
 import { Section, toned } from "./parts/layout";
+import { Notices } from "./parts/notices";
 import { currentRoute, link } from "./parts/route";
 
 /** page.js draws most of the overview, below what this returns. */
@@ -71,6 +72,9 @@ function Navigation({ page, caller }: { page: string; caller: Caller }): VNode {
       <span class="quiet">
         {caller.name === caller.role ? caller.name : caller.name && `${caller.name} (${caller.role})`}
       </span>
+      <button type="button" onClick={logOut}>
+        Log out
+      </button>
     </nav>
   );
 }
@@ -92,6 +96,7 @@ function Console(): VNode {
   return (
     <Login.Provider value={caller}>
       <Navigation page={page} caller={caller} />
+      <Notices />
       <div id="page" key={place} data-place={place} tabIndex={-1}>
         {One && name !== undefined ? <One name={name} /> : All ? <All /> : <Section title="There is no such page" />}
       </div>

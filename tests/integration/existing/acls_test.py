@@ -46,6 +46,10 @@ class WithAcls(ExistingCluster):
         self.ballast("attach", "prod", *self.connection(login("admin")), "--read-only")
         self.ballast("may-stop", 8, says="not checked: ")
         self.ballast("roll", "--restart-command", "false {id}", code=4, says="--allow-changes")
+        self.ballast("roll", "--dry-run", says="This restarts 3 nodes")
+        for change in (["create", "new"], ["alter", "orders", "--config", "retention.ms=30d"]):
+            self.ballast("topic", *change, "--dry-run", says="has not validated")
+            self.ballast("topic", *change, code=4, says="--allow-changes")
         self.ballast("attach", "prod", "--allow-changes")
         before = self.ask("topic", "describe", "orders")["partitions"]
         self.ballast("roll", "--wait", code=1, says="exited with status 1")

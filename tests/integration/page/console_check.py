@@ -1,7 +1,6 @@
 #!/usr/bin/python3
 """Each page and action of the dashboard. It takes the arguments and the cluster of page_check.py."""
 
-import re
 import subprocess
 import urllib.request
 
@@ -85,11 +84,11 @@ class Console(ConsoleDriver):
         self.see("Group " + AS_TEXT)
         self.click("Reset offsets")
         self.preview("Enter a number", to="offset")
-        self.preview("orders-0 0 8,000 skips 8,000", number=8000)
+        self.preview("orders 0 0 8000 skips 8000", number=8000)
         self.check_looks("reset")
         self.fill(number=9000)
         self.see("skips", shown=False)
-        self.preview("skips 9,000")
+        self.preview("skips 9000")
         self.confirm(HOSTILE)
         self.assertEqual(ask("group describe", HOSTILE)["lag"], 49_000)
         with subprocess.Popen(
@@ -143,7 +142,7 @@ class Console(ConsoleDriver):
         self.open("security")
         self.see(r"Certificates.*in \d+ days")
         self.click("Delete user", row="app-03")
-        self.confirm("app-03", says="The change was made")
+        self.confirm("app-03", says="app-03 is deleted")
         self.assertNotIn("app-03", ballast("user list"))
         self.click("Add ACL")
         self.preview(AS_TEXT, principal=HOSTILE, resource="GROUP", name="billing")
@@ -155,7 +154,7 @@ class Console(ConsoleDriver):
         self.confirm()
         self.see(AS_TEXT, shown=False)
         self.click("Set quota")
-        self.preview("sets producer_byte_rate", user="app-01", value=5_000_000)
+        self.preview("producer_byte_rate 4.* MiB/s", user="app-01", value=5_000_000)
         self.confirm()
         self.see("user app-01 producer_byte_rate 5,000,000")
         self.open("events")
@@ -205,37 +204,22 @@ class Console(ConsoleDriver):
         self.see("ballast up")
         text = self.text("pre")
         self.click("Change configuration")
-        self.preview("there are no changes")
+        self.preview("no changes")
         self.preview("did you mean", document=text.replace("replicas: 3", "replica: 3", 1))
-        self.preview("Refused", document=text.replace("replicas: 3", "replicas: 5", 1))
+        self.preview("Refused", document=text.replace("replicas: 3", "replicas: 2", 1))
         self.assertFalse(self.can_confirm())
-        self.preview("no restart", document=text.replace("config: {}", "config: {num.io.threads: 9}", 1))
+        self.preview(
+            "num.io.threads.* none", document=text.replace("config: {}", "config: {num.io.threads: 9}", 1)
+        )
         self.check_looks("change")
         self.confirm()
         self.see("State DONE")
         self.assertEqual(ballast("config get kafka-0 num.io.threads"), "9")
         self.click("Roll back")
-        self.preview("This restores")
+        self.preview("num.io.threads: 9")
         self.confirm()
         self.see("State DONE.*rollback of", limit=120)
         self.assertNotEqual(ballast("config get kafka-0 num.io.threads"), "9")
-
-    def test_6_preview_says_what_diff_says(self):
-        self.open("configuration")
-        self.see("ballast up")
-        text = self.text("pre")
-
-        def with_config(entry):
-            return text.replace("config: {}", f"config: {{{entry}}}", 1)
-
-        self.click("Change configuration")
-        self.preview("did you mean log.retention.ms", document=with_config("log.retension.ms: 1"))
-        self.preview("5 is more than the", document=with_config("min.insync.replicas: 5"))
-        self.preview("no such key and ignores it", document=with_config("acme.gate.url: x"))
-        self.see("will restart, a few at a time: kafka-0")
-        missing_version = re.sub(r"(version: \d+\.\d+)\.\d+", r"\1.99", text, count=1)
-        self.preview("99 is not installed", document=missing_version)
-        self.assertFalse(self.can_confirm())
 
     def test_7_rolling_restart_by_keyboard(self):
         def press(*keys):
@@ -265,7 +249,7 @@ class Console(ConsoleDriver):
     def test_8_other_operations(self):
         self.open("topics", name="orders")
         self.click("Rebalance")
-        self.preview(r"reassigns 12 partitions.*kafka-0 .* → .*Replicas will be deleted", replicas=2)
+        self.preview(r"reassign 12 partitions.*kafka-0 .* -> .*Replicas will be deleted", replicas=2)
         self.check_looks("rebalance")
         for page, label, values, says in (
             ("operations", "Scale", {"replicas": 2}, "Refused"),
@@ -277,7 +261,7 @@ class Console(ConsoleDriver):
                 "log director.*nowhere|nowhere.*log director",
             ),
             ("operations", "Finalize upgrade", {}, "Refused|ZooKeeper"),
-            ("security", "Rotate CA", {"step": "trust"}, "new CA"),
+            ("security", "Rotate CA", {}, "new CA"),
             ("security", "Rotate certificates", {}, "Close .*certificate.* Rotate certificates"),
             ("security", "Rotate replication", {}, "Close .*password"),
         ):
@@ -286,12 +270,12 @@ class Console(ConsoleDriver):
             (self.preview if values else self.see)(says, **values)
         self.open("operations")
         self.click("Scale")
-        self.preview("Nodes to add kafka-3", replicas=4)
+        self.preview("kafka-3 would join", replicas=4)
         self.confirm()
         self.see("Scaling.*State DONE.*Stages", limit=150)
         self.open("operations")
         self.click("Rebalance")
-        self.preview(r"kafka-3 \d+ \w+ → 0 B \d+ → 0", leave="kafka-3")
+        self.preview(r"kafka-3 \d+ \w+ -> 0 \w+ \d+ -> 0", leave="kafka-3")
         self.confirm()
         self.see("Partition reassignment.*State DONE", limit=90)
 

@@ -6,7 +6,7 @@ target_compile_definitions(cli_args_test PRIVATE BALLAST_REPOSITORY="${PROJECT_S
 ballast_test(cli_output_test
   SOURCES answer_test.cpp cluster_status_test.cpp events_test.cpp log_line_test.cpp
           logs_test.cpp offline_logs_test.cpp status_output_test.cpp
-          table_test.cpp terminal_test.cpp
+          table_test.cpp terminal_test.cpp preview_page_test.cpp
   DEPS ballast_cli yaml-cpp jsoncpp_lib)
 ballast_test(cli_node_test
   SOURCES agent_upgrade_test.cpp node_page_test.cpp orders_test.cpp

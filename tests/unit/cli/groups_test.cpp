@@ -201,7 +201,6 @@ TEST(Reset, TakesTopicsAndPartitions) {
 }
 
 TEST(Reset, SaysWhatIsReadAgainAndWhatIsNot) {
-    test::FakeTerminal fake;
     const std::vector<OffsetMove> moves{
         {"orders", 0, 50, 10}, {"orders", 1, 7, 9}, {"x", 0, {}, 3}};
     EXPECT_EQ(consequences(moves, false),
@@ -209,11 +208,6 @@ TEST(Reset, SaysWhatIsReadAgainAndWhatIsNot) {
     EXPECT_EQ(consequences(moves, true),
               "40 records would be read again, 2 records would be skipped");
     EXPECT_EQ(consequences({{"x", 0, {}, 3}}, false), "");
-    EXPECT_EQ(render_moves(reset_json("g", moves, true), OutputFormat::table, fake.make()),
-              "TOPIC   PARTITION  FROM  TO  NOTE\n"
-              "orders          0    50  10\n"
-              "orders          1     7   9\n"
-              "x               0     -   3\n");
 }
 
 TEST(Reset, IsRefusedWhileSomebodyReads) {

@@ -33,6 +33,29 @@ TEST(ImportPlan, ListsEachQuotaAndAcl) {
     EXPECT_TRUE(describe_import({}, {}).empty());
 }
 
+TEST(ImportPlan, LeavesOutWhatMatchesNothingUnlessThatOpensATopic) {
+    const auto reader = [](const char* user, const char* topic) {
+        return acls_of({.user = user, .operations = {"read"}, .topics = {topic}}).value().front();
+    };
+    const coordinator::Inventory wanted{
+        .quotas = {{{{"user", "shop "}}, {{"producer_byte_rate", 1024}}}},
+        .acls = std::set{reader("ann", "orders"), reader("ann", "orders "),
+                         reader("bob ", "orders"), reader("bob ", "secret")}};
+    auto changes = coordinator::compare({.acls = std::set<kafka::Acl>()}, wanted, false);
+    leave_out_unmatchable(changes, wanted);
+    EXPECT_EQ(changes.new_acls, (std::vector{reader("ann", "orders"), reader("bob ", "secret")}));
+    EXPECT_TRUE(changes.quotas.empty());
+    EXPECT_EQ(changes.left.size(), 3U);
+    changes.new_acls =
+        acls_of({.denies = true, .user = "bob ", .operations = {"read"}, .topics = {"orders"}})
+            .value();
+    leave_out_unmatchable(changes, wanted);
+    EXPECT_EQ(changes.new_acls.size(), 1U);
+    changes = coordinator::compare(wanted, {.acls = std::set<kafka::Acl>()}, true);
+    leave_out_unmatchable(changes, {});
+    EXPECT_EQ(changes.old_acls.size() + changes.quotas.size(), 5U) << "they stay removable";
+}
+
 TEST(ImportPlan, RefusesTooManyPartitionsInAnyTopic) {
     coordinator::InventoryChanges created;
     created.new_topics["a"].partitions = 100'000;

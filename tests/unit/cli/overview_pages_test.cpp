@@ -172,15 +172,15 @@ TEST_F(OverviewPages, APlanHasItsBatchesAndItsRefusals) {
         "costs":[{"code":"RF_ONE","message":"one is away"}],
         "refused":[{"node":"kafka-2","code":"RF_AT_MIN_ISR","message":"cannot be written"}]})"),
                                 terminal_);
+    EXPECT_THAT(page, AllOf(HasSubstr("kafka-1, kafka-4"), HasSubstr("1m5s"),
+                            HasSubstr("kafka-0 restarts last: it is the controller"),
+                            HasSubstr("unavailable during the restart: one is away (RF_ONE)"),
+                            HasSubstr("refused: kafka-2: cannot be written (RF_AT_MIN_ISR)")));
+    EXPECT_THAT(page, HasSubstr("This plan restarts no node."));
+    EXPECT_THAT(page, Not(HasSubstr("nodes that restart")));
     EXPECT_THAT(
-        page,
-        AllOf(
-            HasSubstr("kafka-1, kafka-4"), HasSubstr("1m5s"),
-            HasSubstr("last: kafka-0: it is the controller"),
-            HasSubstr("unavailable during the restart (allowed by --allow-unavailable):\n  RF_ONE"),
-            HasSubstr("refused:\n  kafka-2  RF_AT_MIN_ISR  cannot be written")));
-    EXPECT_THAT(page, HasSubstr("`ballast roll` would be refused"));
-    EXPECT_THAT(page, HasSubstr("expected duration: 1m35s (cluster state is at most 0.3 s old)"));
+        plan_page(json(R"({"expected_seconds":95,"batches":[{"nodes":["kafka-1"]}]})"), terminal_),
+        HasSubstr("This restarts 1 node in about 1m35s."));
 }
 
 TEST_F(OverviewPages, WhatAnotherVersionLeavesOutDoesNotHurt) {

@@ -422,7 +422,8 @@ TEST_F(TopicRoutesTest, AltersWithPossibleLossOnlyIfAccepted) {
     const auto plan = call("planTopicAlteration", change + R"(,"accept_loss":true})").value();
     EXPECT_EQ(plan.body["losses"].size(), 1U);
     EXPECT_EQ(plan.event, "");
-    EXPECT_EQ(render_change(plan.body, OutputFormat::text), "  min.insync.replicas: 2 -> 1\n");
+    EXPECT_EQ(to_json(plan.body["preview"]["tables"][0]["rows"]),
+              R"([["min.insync.replicas","2","1"]])");
     EXPECT_EQ(asked(kKey), 1) << "a plan only validates";
     EXPECT_EQ(call("alterTopic", change + R"(,"accept_loss":true})").value().event,
               "altered topic orders: set min.insync.replicas");

@@ -22,6 +22,24 @@ class DeclaredRights : public DeclaredObjects {
     const std::string nothing = "users: [{name: u}]";
 };
 
+TEST_F(DeclaredRights, ANameThatMatchesNothingIsRefusedUnlessKafkaHasItAlready) {
+    const auto text = user_with("operations: read, topics: [pay, 'a,b']") +
+                      "\nquotas: [{user: 'shop ', producer_byte_rate: 1024}]";
+    declare(text);
+    EXPECT_THAT(report_.refused, ElementsAre(HasSubstr("no topic can be named 'a,b'"),
+                                             HasSubstr("no user can be named 'shop '")));
+    EXPECT_TRUE(may("pay"));
+    ASSERT_THAT(*kafka_.acls, SizeIs(1));
+    auto earlier = *kafka_.acls->begin();
+    earlier.name = "a,b";
+    kafka_.acls->insert(earlier);
+    kafka_.quotas[{{"user", "shop "}}]["producer_byte_rate"] = 1;
+    declare(text);
+    EXPECT_THAT(report_.refused, IsEmpty());
+    declare(narrow);
+    EXPECT_THAT(*kafka_.acls, SizeIs(1));
+}
+
 TEST_F(DeclaredRights, ARevertNeedsNoConsentAndAWaitingAclKeepsTheOneThatItReplaces) {
     for (const auto& wide : {prefix, all}) {
         kafka_.files = {};

@@ -272,6 +272,8 @@ class StubCoordinator(http.server.HTTPServer):
         }
         if path == "/v1/plan/operation":
             return 200, self.plan(body)
+        if path.startswith(("/v1/plan/operations/", "/v1/plan/drain")):
+            return 200, {"preview": {"summary": ["a change"]}}
         if method == "POST" and path.startswith(("/v1/operations", "/v1/maintenance")):
             return self.change(path, body)
         if path in reads:

@@ -95,11 +95,7 @@ function ForOperators({ name }: { name?: string }): VNode {
             <Table
               rows={revisions}
               columns={[
-                [
-                  "Revision",
-                  ({ number }) => <a href={link("configuration", { name: number })}>Revision {number}</a>,
-                  "short",
-                ],
+                ["Revision", ({ number }) => <a href={link("configuration", { name: number })}>{number}</a>, "short"],
                 ["Time", (one) => time(one.at), "short"],
                 ["Kafka", (one) => one.kafka_version],
                 ["Requested by", (one) => one.by],

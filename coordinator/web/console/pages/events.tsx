@@ -27,7 +27,8 @@ function callerOf({ kind, by, message }: Entry): string | undefined {
 function eventOf({ kind, state, code, message }: Entry): Content {
   if (kind === "command" && message === "claim") return "A new run of the coordinator has claimed this node.";
   const subject = { transition: state, command: "Command", refusal: "Refused" }[kind ?? ""];
-  return withCode([...new Set([subject, code, message])].filter(Boolean).join(": "));
+  const details = [code, message].filter((detail) => detail?.toUpperCase() !== subject);
+  return withCode([subject, ...details].filter(Boolean).join(": "));
 }
 
 const STAMP: Column<Entry>[] = [

@@ -90,7 +90,7 @@ function Summary({ node }: { node: Node }): VNode {
   const actions = (
     <>
       {isDown ? (
-        <Action {...startNode(name, node.on_hold)} />
+        <Action {...startNode(name)} />
       ) : (
         <>
           <StopVerdict node={name} />
@@ -121,7 +121,7 @@ function Summary({ node }: { node: Node }): VNode {
         tone="warn"
         of={[
           node.silence,
-          node.code && `${node.code}: ${notReady?.message ?? node.reason}`,
+          node.code && `${node.code === node.state ? "" : `${node.code}: `}${notReady?.message ?? node.reason}`,
           node.next_step && `Next step: ${node.next_step}`,
         ]}
       />

@@ -222,7 +222,7 @@ export function TopicRecords({ name }: { name: string }): VNode {
         <RecordList name={name} />
       ) : (
         <MissingRight
-          says="Reading records needs a right of its own, which this login does not have."
+          says="This login may not read records, because that needs a right of its own."
           options={`--role ${role} --read-records`}
         />
       )}

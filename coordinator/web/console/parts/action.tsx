@@ -1,83 +1,71 @@
 // Every change takes the same steps: a form, a preview, and a confirmation of exactly what was previewed.
+import type { Preview } from "api";
 import { render, type VNode } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { messageOf, useIsOperator } from "./api";
+import { useIsOperator } from "./api";
+import { explain, type Failure } from "./failure";
 import { type Field, Fields, type Values, valuesOf } from "./form";
-import { type Content, Notes } from "./layout";
+import { Notes } from "./layout";
+import { announce } from "./notices";
+import { fieldFor, PreviewParts } from "./preview";
+import { currentRoute, link } from "./route";
 
-export type Preview = {
-  summary: Content;
-  warnings?: (string | false | undefined)[];
-  /** With a refusal, the change cannot be confirmed. */
-  refusals?: string[];
-  /** The user must type this text to confirm a destructive change. */
+/** `next` is the page that follows the change. A notice shows `done`, and the warnings that are new. */
+export type Outcome = { next?: string; done?: string; warnings?: string[] };
+
+export type Plan = {
+  preview?: Preview;
+  /** The user must type this. The default is "yes" if the preview needs a confirmation. */
   mustType?: string;
-  /** Makes the change. The dialog stays open to show any warnings in the response. */
-  run: () => Promise<unknown>;
-  /** The page that follows the change. */
-  next?: string;
-  /** The dialog stays open to show this after the change. */
-  done?: string;
+  run: () => Promise<Outcome>;
 };
 
-export type Change = { label: string; fields?: Field[]; preview: (values: Values) => Preview | Promise<Preview> };
+/** Without an `object`, the change is about the cluster. */
+export type Change = { label: string; object?: string; fields?: Field[]; plan: (values: Values) => Promise<Plan> };
 
-type Progress = { preview?: Preview; busy?: boolean; error?: string; warnings?: string[]; done?: string };
+type Progress = { plan?: Plan; values?: Values; busy?: boolean; error?: string };
 
-function failureOf(error: unknown): string {
-  const outcome = (error as { refused?: boolean }).refused
-    ? "The request was refused"
-    : "The request may or may not have succeeded";
-  return `${outcome}: ${messageOf(error)}`;
+function currentPlace(): string {
+  const { page, query } = currentRoute();
+  return link(page, { name: query.name });
 }
 
-function Confirmation({
-  label,
-  preview,
-  busy,
-  run,
-}: {
-  label: string;
-  preview: Preview;
-  busy?: boolean;
-  run: () => void;
-}): VNode {
+function Confirmation(props: { label: string; mustType: string; busy?: boolean; run: () => void }): VNode {
+  const { label, mustType, busy, run } = props;
   const [typed, setTyped] = useState("");
-  const { mustType = "", refusals = [] } = preview;
   const isReady = typed === mustType && !busy;
   return (
-    <div class="preview">
-      <div>{preview.summary}</div>
-      <Notes tone="warn" of={preview.warnings} />
-      <Notes tone="bad" of={refusals.map((why) => `Refused: ${why}`)} />
-      {!refusals.length && (
-        <form
-          onSubmit={(event) => {
-            event.preventDefault();
-            if (isReady) run();
-          }}
-        >
-          {mustType && (
-            <label>
-              <span>
-                To confirm, type <code>{mustType}</code>
-              </span>
-              <input name="confirm" autocomplete="off" onInput={(event) => setTyped(event.currentTarget.value)} />
-            </label>
-          )}
-          <button type="submit" class={mustType ? "bad" : ""} aria-disabled={!isReady}>
-            {label}
-          </button>
-        </form>
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (isReady) run();
+      }}
+    >
+      {mustType && (
+        <label>
+          <span>
+            To confirm, type <code>{mustType}</code>
+          </span>
+          <input name="confirm" autocomplete="off" onInput={(event) => setTyped(event.currentTarget.value)} />
+        </label>
       )}
-    </div>
+      <button type="submit" class={mustType ? "bad" : ""} aria-disabled={!isReady}>
+        {label}
+      </button>
+    </form>
   );
 }
 
-function ChangeDialog({ label, fields = [], preview: makePreview }: Change): VNode {
+function mayConfirm({ changes_nothing, refusals }: Preview, fields: Field[], values: Values): boolean {
+  return !changes_nothing && refusals.every(({ option }) => values[fieldFor(fields, option)?.name ?? ""]);
+}
+
+function ChangeDialog({ label, object, fields = [], plan: makePlan }: Change): VNode {
+  const title = `${label}: ${object ?? `cluster ${latest.snapshot?.health.cluster}`}`;
   const dialog = useRef<HTMLDialogElement>(null);
   const edits = useRef(0);
-  const [{ preview, busy, error, warnings, done }, setProgress] = useState<Progress>({});
+  const [{ plan, values = {}, busy, error }, setProgress] = useState<Progress>({});
+  const [isRunning, setRunning] = useState(false);
   const forgetPreview = (): void => {
     edits.current += 1;
     setProgress({});
@@ -85,43 +73,54 @@ function ChangeDialog({ label, fields = [], preview: makePreview }: Change): VNo
   const showPreview = async (values: Values): Promise<void> => {
     const edit = ++edits.current;
     setProgress({ busy: true });
-    const progress = await Promise.resolve(values)
-      .then(makePreview)
-      .then(
-        (made) => ({ preview: made }),
-        (failure) => ({ error: messageOf(failure) }),
-      );
+    const progress = await makePlan(values).then(
+      (made) => ({ plan: made, values }),
+      (failure) => ({ error: `${failure.refused ? "Refused: " : ""}${explain(failure, fields)}` }),
+    );
     if (edit === edits.current) setProgress(progress);
   };
-  const run = async (confirmed: Preview): Promise<void> => {
-    setProgress({ preview, busy: true });
+  const run = async (confirmed: Plan): Promise<void> => {
+    setRunning(true);
     try {
-      const answer = (await confirmed.run()) as { warnings?: string[] } | undefined;
-      const news = answer?.warnings?.filter((warning) => !confirmed.warnings?.includes(warning));
-      if (news?.length || confirmed.done)
-        setProgress({ warnings: news, done: confirmed.done ?? "The change was made." });
-      else dialog.current?.close();
-      if (confirmed.next) location.hash = confirmed.next;
+      const { next, done, warnings } = await confirmed.run();
+      const news = warnings?.filter((warning) => !confirmed.preview?.warnings.includes(warning));
+      const isOpen = dialog.current?.open;
+      if (done || news?.length || !isOpen)
+        announce({ title, text: done ?? "The request succeeded.", warnings: news, link: isOpen ? undefined : next });
+      dialog.current?.close();
+      if (next && isOpen) location.hash = next;
       else dispatchEvent(new Event("clusterchange"));
     } catch (failure) {
-      setProgress({ preview, error: failureOf(failure) });
+      const outcome = (failure as Failure).refused ? "was refused" : "may or may not have succeeded";
+      const text = `The request ${outcome}: ${explain(failure, fields)}`;
+      if (dialog.current?.open) setProgress({ plan, values, error: text });
+      else announce({ title, text, failed: true });
     }
+    setRunning(false);
   };
   // biome-ignore lint/correctness/useExhaustiveDependencies: Each opening creates a new dialog.
   useLayoutEffect(() => {
+    const place = currentPlace();
+    const closeElsewhere = (): void => {
+      if (currentPlace() !== place) dialog.current?.close();
+    };
     dialog.current?.showModal();
     if (!fields.length) showPreview({});
+    addEventListener("hashchange", closeElsewhere);
+    return () => removeEventListener("hashchange", closeElsewhere);
   }, []);
+  const preview = plan?.preview;
   return (
-    <dialog ref={dialog} aria-label={label}>
+    <dialog ref={dialog} aria-label={title}>
       <div class="heading">
-        <h2>{label}</h2>
+        <h2>{title}</h2>
         <button type="button" onClick={() => dialog.current?.close()}>
           Close
         </button>
       </div>
-      {fields.length > 0 && !done && (
+      {fields.length > 0 && (
         <form
+          inert={isRunning}
           onInput={forgetPreview}
           onSubmit={(event) => {
             event.preventDefault();
@@ -133,9 +132,20 @@ function ChangeDialog({ label, fields = [], preview: makePreview }: Change): VNo
         </form>
       )}
       <div role="status">
-        {preview && <Confirmation label={label} preview={preview} busy={busy} run={() => run(preview)} />}
-        <Notes of={[busy && "Waiting for the coordinator…", done]} />
-        <Notes tone="warn" of={warnings} />
+        {preview && (
+          <div class="preview">
+            <PreviewParts preview={preview} fields={fields} />
+            {mayConfirm(preview, fields, values) && (
+              <Confirmation
+                label={label}
+                mustType={plan.mustType ?? (preview.confirmation && "yes")}
+                busy={isRunning}
+                run={() => run(plan)}
+              />
+            )}
+          </div>
+        )}
+        <Notes of={[(busy || isRunning) && "Waiting for the coordinator…"]} />
         <Notes tone="bad" of={[error]} />
       </div>
     </dialog>

@@ -30,7 +30,7 @@ export const remove = <T>(path: string, query: Query): Promise<T> => ask<T>(url(
 export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 /** Renders the component again after each such event of the window, and returns their number. */
-export function useEvent(name: "hashchange" | "snapshot" | "clusterchange"): number {
+export function useEvent(name: "hashchange" | "snapshot" | "clusterchange" | "notice"): number {
   const [count, setCount] = useState(0);
   useEffect(() => {
     const listener = (): void => setCount((before) => before + 1);

@@ -2,6 +2,8 @@ import type { VNode } from "preact";
 
 export type Field = {
   name: string;
+  /** The member of the request that it sets, if that has another name. */
+  member?: string;
   label: string;
   type?: "number" | "checkbox" | "datetime-local";
   choices?: string[];
@@ -12,13 +14,20 @@ export type Field = {
   initial?: string | number;
   hint?: string;
   required?: boolean;
+  /** A number with this step can have decimals. */
+  step?: "any";
+  maxLength?: number;
 };
 
-/** Empty fields and unchecked boxes are missing. */
+/** Empty fields and unchecked boxes are missing. Like a shell, a one-line field drops the blanks around its text. */
 export type Values = Record<string, string | undefined>;
 
 export function valuesOf(form: HTMLFormElement): Values {
-  return Object.fromEntries([...new FormData(form)].map(([name, value]) => [name, String(value) || undefined]));
+  const textOf = (name: string, value: string): string =>
+    form.querySelector(`textarea[name="${name}"]`) ? value : value.trim();
+  return Object.fromEntries(
+    [...new FormData(form)].map(([name, value]) => [name, textOf(name, String(value)) || undefined]),
+  );
 }
 
 export const numberOf = (text?: string): number | undefined => (text === undefined ? undefined : Number(text));
@@ -36,7 +45,7 @@ export function propertiesOf(text = ""): Record<string, string> {
   return Object.fromEntries(properties);
 }
 
-function Control({ name, type, choices, rows, initial, hint, required }: Field): VNode {
+function Control({ name, type, choices, rows, initial, hint, required, step, maxLength }: Field): VNode {
   const shared = {
     name,
     required,
@@ -55,7 +64,11 @@ function Control({ name, type, choices, rows, initial, hint, required }: Field):
         ))}
       </select>
     );
-  return rows ? <textarea rows={rows} {...shared} /> : <input type={type as "text"} {...shared} />;
+  return rows ? (
+    <textarea rows={rows} {...shared} />
+  ) : (
+    <input type={type as "text"} step={step} maxLength={maxLength} {...shared} />
+  );
 }
 
 function KeyChooser({ name, keys = {} }: Field): VNode {

@@ -5,12 +5,14 @@ import type { Content } from "./layout";
 /** Returns a regular expression for exactly this text, in a syntax that browsers and agents share. */
 export const literal = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
 
-/** Highlights each match of a pattern that has no groups of its own. */
+const MOST_MARKS = 100;
+
+/** Highlights the first matches of a pattern that has no groups of its own. */
 export function marked(text: string, pattern?: RegExp): Content {
   if (!pattern) return text;
-  return text
-    .split(new RegExp(`(${pattern.source})`, pattern.flags))
-    .map((part, index) => (index % 2 ? <mark key={index}>{part}</mark> : part));
+  const parts = text.split(new RegExp(`(${pattern.source})`, pattern.flags), 2 * MOST_MARKS);
+  const rest = text.slice(parts.join("").length);
+  return [...parts.map((part, index) => (index % 2 ? <mark key={index}>{part}</mark> : part)), rest];
 }
 
 /** A box of limited height that starts at its first match. The keyboard can reach it if it has to scroll. */

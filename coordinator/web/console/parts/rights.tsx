@@ -7,12 +7,12 @@ export function MissingRight({ says, options }: { says: string; options: string 
   if (!useContext(Login).name) return <p class="quiet loading">Loading…</p>;
   return (
     <>
-      <p>{says} An operator can create such a login:</p>
+      <p>{says} An operator can create a login that may:</p>
       <code class="command">ballast token create NAME {options} | ballast dashboard --token-stdin</code>
     </>
   );
 }
 
 export const NeedsOperator = ({ to }: { to: string }): VNode => (
-  <MissingRight says={`Only an operator may ${to}, and this login is a viewer's.`} options="--role operator" />
+  <MissingRight says={`A viewer may not ${to}.`} options="--role operator" />
 );

@@ -44,7 +44,7 @@ export function SettingTable({
       step={step}
       empty={empty}
       columns={[
-        ["Key", (one) => one.name],
+        ["Key", (one) => one.name, "short"],
         ["Value", settingText, "mono"],
         ["Source", (one) => SOURCES[one.source], "short"],
       ]}

@@ -1,13 +1,13 @@
-import type { MayStop, Operation, Operations, StopVerdict as Verdict } from "api";
+import type { MayStop, Operation, Operations, PreviewAnswer } from "api";
 import type { VNode } from "preact";
-import type { Change } from "../parts/action";
+import type { Change, Outcome } from "../parts/action";
 import { member, post, url, useResource } from "../parts/api";
 import { toned } from "../parts/layout";
 import { steer } from "./restart";
-import { messagesOf, REASON } from "./start";
+import { REASON } from "./start";
 
 const mayStop = (node: string): string => url("/v1/may-stop", { node });
-const command = (node: string, verb: string, reason = "requested from the dashboard"): Promise<unknown> =>
+const command = (node: string, verb: string, reason = "requested from the dashboard"): Promise<Outcome> =>
   post(`${member("nodes", node)}/${verb}`, { reason });
 
 export function StopVerdict({ node }: { node: string }): VNode | null {
@@ -20,42 +20,33 @@ export function StopVerdict({ node }: { node: string }): VNode | null {
 
 export const stopNode = (node: string): Change => ({
   label: "Stop",
+  object: node,
   fields: [REASON],
-  preview: async ({ reason }) => {
-    const [{ may_stop, harmless }, { operations }] = await Promise.all([
-      post<Verdict>("/v1/stop-reservations", { nodes: [node], dry_run: true }),
-      ask<Operations>("/v1/operations"),
-    ]);
-    const running = operations.filter(({ state }) => !harmless && ["RUNNING", "PAUSING", "CANCELLING"].includes(state));
-    return {
-      summary: `This shuts ${node} down gracefully. It keeps its data, and stays stopped until somebody starts it.`,
-      refusals: [
-        ...messagesOf(may_stop.blockers),
-        ...running.map(({ id }) => `${id} is running; let it finish or pause it first`),
-      ],
-      run: () => command(node, "stop", reason),
-    };
-  },
+  plan: async ({ reason }) => ({
+    preview: (await post<PreviewAnswer>("/v1/stop-reservations", { nodes: [node], dry_run: true })).preview,
+    run: () => command(node, "stop", reason),
+  }),
 });
 
-export const startNode = (node: string, isOnHold: boolean): Change => ({
+export const startNode = (node: string): Change => ({
   label: "Start",
-  preview: () => ({
-    summary: `This starts ${node} with the data on its disks, if its pre-start checks pass.`,
-    refusals: isOnHold ? [`it is on hold; run \`ballast node release ${node}\``] : [],
+  object: node,
+  plan: async () => ({
+    ...(await post<PreviewAnswer>("/v1/plan/start", { nodes: [node] })),
     run: () => command(node, "start"),
   }),
 });
 
 export const undrain = (node: string): Change => ({
   label: "Undrain",
-  preview: async () => {
+  object: node,
+  plan: async () => {
     const { operations } = await ask<Operations>("/v1/operations");
     for (const { id, kind, ended } of operations) {
       if (kind !== "drain" || ended) continue;
       const drain = await ask<Operation>(member("operations", id));
       if (drain.options.nodes.includes(node))
-        return steer(drain, drain.code === "DRAINED" ? "resume" : "cancel").preview({});
+        return steer(drain, drain.code === "DRAINED" ? "resume" : "cancel").plan({});
     }
     throw new Error(`${node} has no unfinished drain.`);
   },

@@ -1,9 +1,10 @@
-import type { Blocker, Operation, OperationRequest } from "api";
+import type { Effect, Operation, OperationRequest, Preview } from "api";
+import type { Outcome } from "../parts/action";
 import { post } from "../parts/api";
 import type { Field } from "../parts/form";
 import { link } from "../parts/route";
 
-export const REASON: Field = { name: "reason", label: "Reason", hint: "optional" };
+export const REASON: Field = { name: "reason", label: "Reason", hint: "optional", maxLength: 900 };
 
 export const hasZooKeeper = (): boolean => Boolean(latest.snapshot?.cluster.zookeeper.wanted);
 
@@ -11,17 +12,17 @@ export const hasZooKeeper = (): boolean => Boolean(latest.snapshot?.cluster.zook
 export const roles = (): string[] =>
   ["kafka", "controller", "zookeeper"].filter((role) => latest.snapshot?.nodes.some((node) => node.role === role));
 
-export const messagesOf = (blockers: Blocker[] = []): string[] => [
-  ...new Set(blockers.map(({ code, message }) => `${message} (${code})`)),
-];
+/** Returns the members with which a request accepts what its preview has shown. */
+export const consents = (preview?: Preview): Record<string, boolean> =>
+  Object.fromEntries(preview?.accepts.map((member) => [member, true]) ?? []);
 
-export function watch({ id }: Operation): void {
-  location.hash = link("operations", { name: id });
-}
+export const effectIds = (effects: Effect[] = []): string[] => effects.map(({ id }) => id);
+
+export const started = ({ id }: Operation): Outcome => ({ next: link("operations", { name: id }) });
 
 /** Returns a function that starts the operation once, however often it is called. */
-export function starter(request: OperationRequest): () => Promise<void> {
+export function starter(request: OperationRequest, preview?: Preview): () => Promise<Outcome> {
   const key = crypto.getRandomValues(new Uint32Array(4)).join("-");
-  const reason = request.reason ?? "requested from the dashboard";
-  return () => post<Operation>("/v1/operations", { ...request, reason }, { "Idempotency-Key": key }).then(watch);
+  const body = { ...request, ...consents(preview), reason: request.reason ?? "requested from the dashboard" };
+  return () => post<Operation>("/v1/operations", body, { "Idempotency-Key": key }).then(started);
 }

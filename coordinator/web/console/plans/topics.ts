@@ -1,11 +1,19 @@
-import type { TopicAlteration, TopicAlterRequest, TopicCreated, TopicCreateRequest, TopicDescription } from "api";
+import type {
+  TopicAlteration,
+  TopicAlterRequest,
+  TopicCreated,
+  TopicCreateRequest,
+  TopicDeleted,
+  TopicDeletionPlan,
+  TopicDescription,
+} from "api";
 import type { Change } from "../parts/action";
 import { member, post, remove } from "../parts/api";
 import { type Field, numberOf, propertiesOf } from "../parts/form";
-import { Notes } from "../parts/layout";
 import { link } from "../parts/route";
 import { withUnit } from "../parts/settings";
 import { markDeleted } from "../parts/table";
+import { effectIds } from "./start";
 
 const COMMON_KEYS = [
   "cleanup.policy",
@@ -23,9 +31,9 @@ const COMMON_KEYS = [
 
 const CONFIG: Field = {
   name: "config",
-  label: "Configuration, with one key=value in each line. Values such as 7d and 10GiB work.",
+  label: "Settings",
   rows: 5,
-  hint: "retention.ms=7d",
+  hint: "one in each line, such as retention.ms=7d or segment.bytes=1GiB",
   keys: Object.fromEntries(COMMON_KEYS.map((key) => [key, ""])),
 };
 
@@ -34,28 +42,29 @@ export const createTopic: Change = {
   fields: [
     { name: "name", label: "Name", required: true },
     { name: "partitions", label: "Partitions", type: "number", hint: "default" },
-    { name: "replicas", label: "Replication factor", type: "number", hint: "default" },
+    { name: "replicas", member: "replication_factor", label: "Replication factor", type: "number", hint: "default" },
     CONFIG,
   ],
-  preview: async ({ name = "", partitions, replicas, config }) => {
+  plan: async ({ name = "", partitions, replicas, config }) => {
     const request: TopicCreateRequest = {
-      name: name.trim(),
+      name,
       partitions: numberOf(partitions),
       replication_factor: numberOf(replicas),
       config: propertiesOf(config),
     };
-    const { warnings } = await post<TopicCreated>("/v1/plan/topics", request);
     return {
-      warnings,
-      summary: `This creates the topic ${request.name}. You can add partitions later, but you cannot remove any.`,
-      run: () => post("/v1/topics", request),
-      next: link("topics", { name: request.name }),
+      preview: (await post<TopicCreated>("/v1/plan/topics", request)).preview,
+      run: async () => {
+        const { warnings } = await post<TopicCreated>("/v1/topics", request);
+        return { warnings, next: link("topics", { name }) };
+      },
     };
   },
 };
 
 export const alterTopic = ({ name, config, partition_count, settings = [] }: TopicDescription): Change => ({
   label: "Alter topic",
+  object: name,
   fields: [
     { name: "partitions", label: "Partitions", type: "number", initial: partition_count },
     {
@@ -66,7 +75,7 @@ export const alterTopic = ({ name, config, partition_count, settings = [] }: Top
         .join(""),
     },
   ],
-  preview: async (values) => {
+  plan: async (values) => {
     const wanted = propertiesOf(values.config);
     const partitions = numberOf(values.partitions);
     // Only the edits are sent, so somebody else's change of another key is kept.
@@ -75,31 +84,28 @@ export const alterTopic = ({ name, config, partition_count, settings = [] }: Top
       config: Object.fromEntries(Object.entries(wanted).filter(([key, value]) => config[key] !== value)),
       unset: Object.keys(config).filter((key) => !(key in wanted)),
     };
-    const plan = await post<TopicAlteration>(`${member("plan/topics", name)}/alter`, request);
-    const { summary, losses, warnings, effects = [] } = plan;
+    const { preview, effects } = await post<TopicAlteration>(`${member("plan/topics", name)}/alter`, request);
     return {
-      summary: <Notes of={summary} />,
-      warnings: [...losses, ...warnings],
-      mustType: effects.some(({ kind, needs_consent }) => needs_consent || kind !== "warning") ? name : undefined,
-      run: () => post(`${member("topics", name)}/alter`, { ...request, accept_effects: effects.map(({ id }) => id) }),
+      preview,
+      mustType: preview?.confirmation && name,
+      run: () => post(`${member("topics", name)}/alter`, { ...request, accept_effects: effectIds(effects) }),
     };
   },
 });
 
 export const deleteTopic = (name: string): Change => ({
   label: "Delete topic",
-  preview: async () => {
-    const { id } = await ask<TopicDescription>(member("topics", name));
+  object: name,
+  plan: async () => {
+    const { preview, id } = await post<TopicDeletionPlan>(`${member("plan/topics", name)}/delete`, {});
     return {
-      summary: `This deletes the topic ${name} and all its records. It cannot be undone.`,
+      preview,
       mustType: name,
-      run: () =>
-        remove(member("topics", name), { confirm: name, id }).then((answer) => {
-          markDeleted("/v1/usage/topics", name);
-          return answer;
-        }),
-      done: `The topic ${name} was deleted.`,
-      next: link("topics"),
+      run: async () => {
+        const { warnings } = await remove<TopicDeleted>(member("topics", name), { confirm: name, id });
+        markDeleted("/v1/usage/topics", name);
+        return { warnings, done: `The topic ${name} was deleted.`, next: link("topics") };
+      },
     };
   },
 });

@@ -1,0 +1,31 @@
+// Adds the gate's verdict to the preview of an operation, so that the start of the operation is
+// refused only for what the preview has shown. Nothing here changes anything.
+#pragma once
+
+#include <string>
+
+#include "common/http/message.hpp"
+#include "coordinator/preview/preview.hpp"
+#include "coordinator/reconcile/gate/configuration_gate.hpp"
+
+namespace ballast::coordinator {
+
+OperationRequest asked_by(const http::Peer& peer, Work work);
+
+void add_refusal(const Refusal& refusal, Preview& preview);
+
+// Adds what keeps any operation of this kind from starting, and names the cluster if the preview
+// has no other object. `body` is the JSON of the request.
+void add_obstacles(const GateParts& parts, const OperationRequest& wanted, const std::string& body,
+                   Preview& preview);
+
+// Adds why the nodes cannot take their turns, unless the preview is already refused or empty.
+void add_unsafe_turns(const GateParts& parts, const OperationRequest& wanted, Preview& preview);
+
+// Adds the amount of a loss, and all refusals that remain after the consents that it names.
+boost::asio::awaitable<void> complete_change_preview(GateParts& parts,
+                                                     const ReviewedChange& reviewed,
+                                                     OperationRequest request, Asker asker,
+                                                     Preview& preview);
+
+}  // namespace ballast::coordinator
