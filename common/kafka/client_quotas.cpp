@@ -55,10 +55,6 @@ Result<std::vector<ClientQuota>> decode_describe_client_quotas(std::string_view 
     return quotas;
 }
 
-std::string encode_alter_client_quotas(const AlterClientQuotas& request) {
-    return encode_alter_client_quotas({&request, 1}, request.validate_only);
-}
-
 std::string encode_alter_client_quotas(std::span<const AlterClientQuotas> entries,
                                        bool validate_only) {
     Writer body;

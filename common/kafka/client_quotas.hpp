@@ -36,7 +36,6 @@ struct AlterClientQuotas {
     std::vector<QuotaChange> changes;
     bool validate_only = false;
 };
-std::string encode_alter_client_quotas(const AlterClientQuotas& request);
 std::string encode_alter_client_quotas(std::span<const AlterClientQuotas> entries,
                                        bool validate_only);
 // Errors: invalid. That of an entity is refused, with Kafka's words.

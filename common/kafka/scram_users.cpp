@@ -70,10 +70,6 @@ std::string encode_describe_scram_users(std::span<const std::string> names) {
     return finish_request(body);
 }
 
-std::string encode_describe_scram_user(const std::string& name) {
-    return encode_describe_scram_users({&name, 1});
-}
-
 Result<std::vector<ScramUser>> decode_describe_scram_users(std::string_view body) {
     auto reader = begin_response(body);
     const auto outcome = read_outcome(reader);

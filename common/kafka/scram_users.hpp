@@ -27,7 +27,6 @@ std::string scram_login_name(const std::string& user, ScramMechanism mechanism);
 
 // For all there are.
 std::string encode_describe_scram_users();
-std::string encode_describe_scram_user(const std::string& name);
 std::string encode_describe_scram_users(std::span<const std::string> names);
 // Leaves out a user that does not exist. Errors: invalid; refused, with Kafka's words.
 Result<std::vector<ScramUser>> decode_describe_scram_users(std::string_view body);

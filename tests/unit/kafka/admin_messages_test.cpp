@@ -99,9 +99,9 @@ TEST(ClientQuotasMessage, ReadsQuotasAndRefusals) {
 }
 
 TEST(ClientQuotasMessage, SetsAndRemoves) {
-    EXPECT_EQ(encode_alter_client_quotas({.entity = {{"user", std::nullopt}},
-                                          .changes = {{"a", 1.0}, {"b", std::nullopt}},
-                                          .validate_only = true}),
+    const AlterClientQuotas entry{.entity = {{"user", std::nullopt}},
+                                  .changes = {{"a", 1.0}, {"b", std::nullopt}}};
+    EXPECT_EQ(encode_alter_client_quotas({&entry, 1}, true),
               "\x02\x02\x05user\0\0\x03\x02"
               "a\x3F\xF0\0\0\0\0\0\0\0\0\x02"
               "b\0\0\0\0\0\0\0\0\x01\0\0\x01\0"s);
@@ -152,7 +152,8 @@ TEST(ScramUserMessages, TellWhoMayLogIn) {
 }
 
 TEST(ScramUserMessages, AskForOneUserWhoMayNotExist) {
-    EXPECT_EQ(encode_describe_scram_user("u"), "\x02\x02u\0\0"s);
+    const std::string name = "u";
+    EXPECT_EQ(encode_describe_scram_users({&name, 1}), "\x02\x02u\0\0"s);
     EXPECT_THAT(decode_describe_scram_users("\0\0\0\0\0\0\0\x02\x02u\0\x5b\0\x01\0\0"s).value(),
                 ::testing::IsEmpty());
 }
