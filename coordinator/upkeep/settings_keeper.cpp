@@ -98,7 +98,11 @@ net::awaitable<void> SettingsKeeper::run() {
     std::string seen;
     SteadyTime due{};
     for (int unsettled = 0;;) {
-        co_await async_pause(kSettingsTick);
+        if (unsettled > 0) {
+            co_await async_pause(kSettingsTick);  // The brokers need time to apply a change.
+        } else if (asked_ == answered_) {
+            co_await questions_.pause(kSettingsTick);
+        }
         const auto asked = asked_;
         const auto now = trigger();
         if (now == seen && asked == answered_ && parts_.clock.steady() < due) {
@@ -119,6 +123,7 @@ net::awaitable<void> SettingsKeeper::run() {
         answered_ = asked;
         compared_ = std::move(basis);
         due = parts_.clock.steady() + kPeriod;
+        answers_.notify();
     }
 }
 
@@ -129,8 +134,9 @@ net::awaitable<void> SettingsKeeper::catch_up() {
     constexpr std::chrono::seconds kLongest{4};
     const auto ticket = ++asked_;
     const auto ends = parts_.clock.steady() + kLongest;
+    questions_.notify();
     while (answered_ < ticket && parts_.clock.steady() < ends) {
-        co_await async_pause(kSettingsTick);
+        co_await answers_.pause(ends - parts_.clock.steady());
     }
 }
 

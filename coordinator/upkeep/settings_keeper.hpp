@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "common/net/wakeup.hpp"
 #include "coordinator/operations/journal/operation_book.hpp"
 #include "coordinator/upkeep/settings_plan.hpp"
 #include "coordinator/upkeep/stray_nodes.hpp"
@@ -44,6 +45,8 @@ class SettingsKeeper {
     std::optional<BrokerSetting> undeletable_;
     std::uint64_t asked_ = 0;  // calls of catch_up()
     std::uint64_t answered_ = 0;
+    Wakeup questions_;
+    Wakeup answers_;
     std::vector<Notice> notices_;
     std::optional<Notice> suspicion_;
     agent_api::DynamicSettings stored_;  // They are read only while brokers are down after a crash.
