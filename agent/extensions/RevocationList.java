@@ -9,12 +9,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.Paths;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardWatchEventKinds;
+import java.nio.file.WatchEvent;
+import java.nio.file.WatchKey;
+import java.nio.file.WatchService;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.authenticator.SaslServerAuthenticator;
 
@@ -76,13 +81,51 @@ final class RevocationList implements Runnable {
 
     @Override
     public void run() {
+        final WatchService watcher = watchFolder();
         try {
             while (true) {
-                Thread.sleep(POLL_MS);
+                awaitChange(watcher);
                 poll(true);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns null if the folder cannot be watched, as when the user has no inotify instance left. */
+    private WatchService watchFolder() {
+        try {
+            final WatchService watcher = list.getFileSystem().newWatchService();
+            try {
+                // The agent renames a new list into place, which counts as a creation.
+                list.getParent().register(watcher, StandardWatchEventKinds.ENTRY_CREATE);
+                return watcher;
+            } catch (IOException e) {
+                watcher.close();
+                throw e;
+            }
+        } catch (IOException | RuntimeException e) {
+            return null;
+        }
+    }
+
+    /** Waits for one period, or until a new list arrives. */
+    private void awaitChange(WatchService watcher) throws InterruptedException {
+        if (watcher == null) {
+            Thread.sleep(POLL_MS);
+            return;
+        }
+        final long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(POLL_MS);
+        // Other files are ignored, so that writing the proof does not start the next poll.
+        for (boolean hasArrived = false; !hasArrived && end - System.nanoTime() > 0; ) {
+            final WatchKey key = watcher.poll(end - System.nanoTime(), TimeUnit.NANOSECONDS);
+            if (key == null) {
+                return;
+            }
+            for (WatchEvent<?> event : key.pollEvents()) {
+                hasArrived |= list.getFileName().equals(event.context());
+            }
+            key.reset();
         }
     }
 

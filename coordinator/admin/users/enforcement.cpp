@@ -115,7 +115,7 @@ std::vector<Unenforced> enforce_revocations(const AdminCluster& cluster,
         if (std::ranges::none_of(left, &Unenforced::may_pass) || clock.steady() >= end) {
             return left;
         }
-        pause_for(std::chrono::milliseconds{40}, {});
+        pause_for(std::chrono::milliseconds{10}, {});
     }
 }
 
