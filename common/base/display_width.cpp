@@ -1,5 +1,6 @@
 #include "common/base/display_width.hpp"
 
+#include <algorithm>
 #include <clocale>
 #include <cwchar>
 
@@ -77,6 +78,9 @@ std::string fit_to_width(std::string_view text, std::size_t width) {
 }
 
 std::string printable(std::string_view text, bool keep_tabs) {
+    if (std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~'; })) {
+        return std::string(text);
+    }
     std::string out;
     out.reserve(text.size());
     while (!text.empty()) {

@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <map>
+#include <memory>
 #include <utility>
 
 #include "common/base/json_values.hpp"
@@ -67,6 +69,19 @@ std::unexpected<Error> from_jsoncpp(std::string_view errors) {
         reason == kReasons.end() ? "this string has an invalid escape sequence" : reason->second);
 }
 
+// Building a reader takes longer than parsing a line of a log.
+Json::CharReader& strict_reader(unsigned depth) {
+    thread_local std::map<unsigned, std::unique_ptr<Json::CharReader>> readers;
+    auto& reader = readers[depth];
+    if (!reader) {
+        Json::CharReaderBuilder builder;
+        Json::CharReaderBuilder::strictMode(&builder.settings_);
+        builder["stackLimit"] = depth;
+        reader.reset(builder.newCharReader());
+    }
+    return *reader;
+}
+
 }  // namespace
 
 bool has_more_json_values(std::string_view text, std::size_t most) {
@@ -104,14 +119,11 @@ Result<Json::Value> parse_json(std::string_view text, JsonLimits limits) {
                                      ? "unexpected '/'; JSON has no comments"
                                      : "a string is not closed, or contains a control character");
     }
-    Json::CharReaderBuilder builder;
-    Json::CharReaderBuilder::strictMode(&builder.settings_);
-    builder["stackLimit"] = limits.depth;
-    const std::unique_ptr<Json::CharReader> reader(builder.newCharReader());
     Json::Value value;
     std::string errors;
     try {
-        if (!reader->parse(text.data(), text.data() + text.size(), &value, &errors)) {
+        if (!strict_reader(limits.depth)
+                 .parse(text.data(), text.data() + text.size(), &value, &errors)) {
             return from_jsoncpp(errors);
         }
     } catch (const Json::Exception&) {

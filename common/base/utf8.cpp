@@ -44,12 +44,16 @@ std::optional<char32_t> take_code_point(std::string_view& text) {
 }
 
 bool is_valid_utf8(std::string_view text) {
-    while (!text.empty()) {
+    const auto is_ascii = [](char byte) { return static_cast<unsigned char>(byte) < 0x80; };
+    while (true) {
+        text = {std::ranges::find_if_not(text, is_ascii), text.end()};
+        if (text.empty()) {
+            return true;
+        }
         if (!take_encoded(text)) {
             return false;
         }
     }
-    return true;
 }
 
 std::string valid_utf8(std::string_view text) {

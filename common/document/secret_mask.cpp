@@ -236,7 +236,9 @@ SecretMask::SecretMask(std::vector<std::string> known) : known_(std::move(known)
 
 std::string SecretMask::without_known(std::string text) const {
     for (const std::string& secret : known_) {
-        boost::replace_all(text, secret, kMasked);
+        if (text.contains(secret)) {  // This search is many times faster than Boost's.
+            boost::replace_all(text, secret, kMasked);
+        }
     }
     return text;
 }
