@@ -6,6 +6,7 @@
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/io_context.hpp>
 #include <cerrno>
+#include <cstdint>
 #include <utility>
 
 #include <algorithm>
@@ -21,6 +22,7 @@
 #include "common/net/address.hpp"
 #include "common/net/run_here.hpp"
 #include "coordinator/admin/agents.hpp"
+#include "coordinator/admin/support/log_source.hpp"
 #include "coordinator/admin/tokens/named_tokens.hpp"
 #include "coordinator/host/client/clean_stop.hpp"
 #include "coordinator/platform/hosts/joined_hosts.hpp"
@@ -141,7 +143,37 @@ Result<void> check_coordinator_version(const Coordinator& coordinator) {
                                coordinator.deployment);
 }
 
+// An agent's BUSY that the coordinator passes on has no Retry-After, and may follow a first change.
+std::optional<std::chrono::seconds> retry_delay(const http::Response& response) {
+    constexpr std::int64_t kLongest = 3600;
+    if (response.status != 503 || http::to_error(response).code != http::kBusy) {
+        return std::nullopt;
+    }
+    for (const auto& [name, value] : response.headers) {
+        if (const auto seconds = parse_integer(value); seconds && to_lower(name) == "retry-after") {
+            return std::chrono::seconds(std::clamp<std::int64_t>(*seconds, 1, kLongest));
+        }
+    }
+    return std::nullopt;
+}
+
 }  // namespace
+
+Result<http::Response> repeat_while_busy(
+    const std::function<Result<http::Response>(std::chrono::milliseconds)>& send,
+    const std::function<void(std::chrono::seconds)>& pause, std::chrono::milliseconds limit) {
+    constexpr int kMostRepeats = 5;
+    std::chrono::seconds paused{0};
+    for (int repeats = 0;; ++repeats) {
+        auto response = send(limit - paused);
+        const auto delay = response ? retry_delay(*response) : std::nullopt;
+        if (!delay || repeats == kMostRepeats || paused + *delay > limit / 2) {
+            return response;
+        }
+        pause(*delay);
+        paused += *delay;
+    }
+}
 
 std::string coordinator_version(const Json::Value& health) {
     return health.get("coordinator_version", "0.1.0").asString();  // Only that one omits it.
@@ -263,8 +295,16 @@ Result<Json::Value> ask_coordinator(const Coordinator& coordinator, http::Client
         TRY_VOID(check_coordinator_version(coordinator));
     }
     request.headers.emplace_back("Authorization", "Bearer " + coordinator.token);
-    auto response =
-        run_here(http::request(coordinator.endpoint, coordinator.context, request, limit));
+    auto response = repeat_while_busy(
+        [&](std::chrono::milliseconds left) -> Result<http::Response> {
+            // After a pause, another program may have taken the port.
+            if (left < limit) {
+                TRY_VOID(check_is_there(coordinator));
+            }
+            return run_here(
+                http::request(coordinator.endpoint, coordinator.context, request, left));
+        },
+        [](std::chrono::seconds time) { pause_for(time, {}); }, limit);
     // A replaced coordinator has changed nothing, so the request can be repeated.
     if (coordinator.context && !coordinator.folder.root.empty() &&
         (!response || says_replaced(*response, request.target))) {

@@ -5,6 +5,7 @@
 #include <json/value.h>
 
 #include <chrono>
+#include <functional>
 #include <optional>
 #include <string>
 
@@ -62,6 +63,13 @@ Result<void> check_listener(const Coordinator& coordinator,
 
 // Checks the listener of a coordinator on this host, and sends nothing. Errors: unreachable.
 Result<void> check_is_there(const Coordinator& coordinator);
+
+// Sends a request again, at most five times, while the server turns it away with 503, BUSY and
+// Retry-After. Such a request has changed nothing. `send` gets what the pauses leave of `limit`,
+// and they take at most half of it.
+Result<http::Response> repeat_while_busy(
+    const std::function<Result<http::Response>(std::chrono::milliseconds)>& send,
+    const std::function<void(std::chrono::seconds)>& pause, std::chrono::milliseconds limit);
 
 // The JSON that it answers with. Blocks. Nothing is sent to another user's program. Errors:
 // unreachable and timed_out (they say what to do), invalid, and what the coordinator says, with its

@@ -3,11 +3,20 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <chrono>
+#include <cstdint>
+#include <vector>
+
+#include "common/http/envelope.hpp"
+
 namespace ballast {
 namespace {
 
 using ::testing::AllOf;
+using ::testing::ElementsAre;
 using ::testing::HasSubstr;
+using ::testing::IsEmpty;
+using ::testing::SizeIs;
 
 Coordinator coordinator() {
     return {.cluster = "demo",
@@ -59,6 +68,38 @@ TEST(TheCoordinator, IsNotMissedWhereDownHasStoppedTheCluster) {
     EXPECT_EQ(asked.error().code, kClusterStopped);
     EXPECT_THAT(asked.error().message,
                 HasSubstr("demo was stopped by `ballast down` at 2026-01-31T09:00:00Z"));
+}
+
+// Returns the pauses in seconds, for a server that gives `refusal` this often and then succeeds.
+std::vector<std::int64_t> pauses_for(const http::Response& refusal, int count, int last_status,
+                                     std::chrono::seconds limit = kCoordinatorAnswer) {
+    std::vector<std::int64_t> pauses;
+    const auto response = repeat_while_busy(
+        [&](std::chrono::milliseconds) { return count-- > 0 ? refusal : http::Response(); },
+        [&](std::chrono::seconds time) { pauses.push_back(time.count()); }, limit);
+    EXPECT_EQ(response.value().status, last_status);
+    return pauses;
+}
+
+TEST(ABusyCoordinator, IsAskedAgainAfterTheTimeThatItNames) {
+    auto busy = http::busy_response("too many connections");
+    EXPECT_THAT(pauses_for(busy, 2, 200), ElementsAre(1, 1));
+    busy.headers = {{"retry-after", "3"}};
+    EXPECT_THAT(pauses_for(busy, 1, 200), ElementsAre(3));
+}
+
+TEST(ABusyCoordinator, IsAskedAgainFiveTimesAndWithinHalfOfTheLimit) {
+    const auto busy = http::busy_response("too many connections");
+    EXPECT_THAT(pauses_for(busy, 100, 503, std::chrono::minutes{1}), SizeIs(5));
+    EXPECT_THAT(pauses_for(busy, 100, 503, std::chrono::seconds{3}), ElementsAre(1));
+}
+
+TEST(ABusyCoordinator, IsNotAskedAgainIfTheRequestMayHaveBegun) {
+    EXPECT_THAT(pauses_for(http::error_response(503, "BUSY", "an agent is busy"), 1, 503),
+                IsEmpty());
+    auto other = http::error_response(503, "NO_VIEW", "not read yet");
+    other.headers = {{"Retry-After", "1"}};
+    EXPECT_THAT(pauses_for(other, 1, 503), IsEmpty());
 }
 
 }  // namespace
