@@ -18,6 +18,7 @@ struct BatchEntry {
     std::string name;
     std::size_t records = kMostBatchRecords;
     std::size_t bytes = 0;
+    bool is_deletion = false;  // The name of a new topic can collide with one that must go first.
 };
 
 BatchEntry with_settings(BatchEntry entry, const std::vector<guard::SettingChange>& settings) {
@@ -68,7 +69,11 @@ BatchEntry entry_of(const DeclaredUserChange& user) {
 }
 
 BatchEntry entry_of(const Approved<guard::TopicDeletion>& topic) {
-    return {"topic", topic->topic};
+    constexpr std::size_t kDeletionsAtOnce = 100;
+    return {.kind = "topic",
+            .name = topic->topic,
+            .records = kMostBatchRecords / kDeletionsAtOnce,
+            .is_deletion = true};
 }
 
 BatchEntry entry_of(const Approved<guard::BrokerChange>& brokers) {
@@ -98,7 +103,8 @@ std::vector<ChangeBatch> split_into_batches(std::span<const ApprovedChange> chan
         entry.bytes += entry.name.size();
         sum.records += entry.records;
         sum.bytes += entry.bytes;
-        if (entry.kind == sum.kind && sum.records <= most_records && sum.bytes <= kMostBatchBytes &&
+        if (entry.kind == sum.kind && entry.is_deletion == sum.is_deletion &&
+            sum.records <= most_records && sum.bytes <= kMostBatchBytes &&
             !names.contains(entry.name)) {
             batches.back() = {batches.back().data(), batches.back().size() + 1};
         } else {

@@ -202,16 +202,16 @@ Outcomes ClusterKafka::take(const std::vector<Approved<Change>>& changes, bool s
         const auto quotas = changes_in(approved);
         return ask_about_quotas(cluster_, quotas,
                                 sends ? request_for(approved) : validation_for(quotas));
+    } else if constexpr (std::same_as<Change, TopicDeletion>) {
+        return sends ? topics_.remove(approved) : Outcomes(changes.size());
     } else {
         return to_vector(changes, [&](const Approved<Change>& one) {
             if constexpr (std::same_as<Change, BrokerChange>) {
                 return ask_about_settings(cluster_, {""},
                                           sends ? request_for(one) : validation_for(*one))
                     .front();
-            } else if constexpr (std::same_as<Change, AclChange>) {
-                return sends ? send_acls(cluster_, one) : Result<void>();
             } else {
-                return sends ? topics_.remove(one) : Result<void>();
+                return sends ? send_acls(cluster_, one) : Result<void>();
             }
         });
     }

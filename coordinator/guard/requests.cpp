@@ -104,10 +104,16 @@ std::string request_for(std::span<const Approved<TopicCreation>> changes, millis
 
 // Kafka refuses an ID that is gone, so a topic that was created again in the meantime stays.
 // Topics have no ID only with an inter-broker protocol before 2.8.
-std::string request_for(const Approved<TopicDeletion>& change, milliseconds timeout) {
-    return change->id == kafka::Uuid{}
-               ? kafka::encode_delete_topics({.names = {change->topic}, .timeout = timeout})
-               : kafka::encode_delete_topics({.timeout = timeout, .ids = {change->id}});
+std::string request_for(std::span<const Approved<TopicDeletion>> changes, milliseconds timeout) {
+    kafka::DeleteTopics request{.names = {}, .timeout = timeout};
+    for (const auto& change : changes) {
+        if (change->id == kafka::Uuid{}) {
+            request.names.push_back(change->topic);
+        } else {
+            request.ids.push_back(change->id);
+        }
+    }
+    return kafka::encode_delete_topics(request);
 }
 
 TopicRequests request_for(std::span<const Approved<TopicChange>> changes, milliseconds timeout) {

@@ -28,7 +28,8 @@ struct AclRequests {
 // `timeout` is how long the broker may take.
 std::string request_for(std::span<const Approved<TopicCreation>> changes,
                         std::chrono::milliseconds timeout);
-std::string request_for(const Approved<TopicDeletion>& change, std::chrono::milliseconds timeout);
+std::string request_for(std::span<const Approved<TopicDeletion>> changes,
+                        std::chrono::milliseconds timeout);
 TopicRequests request_for(std::span<const Approved<TopicChange>> changes,
                           std::chrono::milliseconds timeout);
 // One IncrementalAlterConfigs request for changes that add no partitions.

@@ -82,6 +82,7 @@ class TopicClient {
     Result<void> alter(const guard::Approved<guard::TopicChange>& wanted) {
         return alter(std::span(&wanted, 1)).front();
     }
+    Outcomes remove(std::span<const guard::Approved<guard::TopicDeletion>> deletions);
     Result<void> remove(const guard::Approved<guard::TopicDeletion>& deletion);
     Result<void> remove_canary();
 

@@ -171,10 +171,25 @@ Outcomes TopicClient::alter(std::span<const guard::Approved<guard::TopicChange>>
         wanted, [&](auto some) { return guard::request_for(some, for_broker()); }, true);
 }
 
+Outcomes TopicClient::remove(std::span<const guard::Approved<guard::TopicDeletion>> deletions) {
+    const auto name_of = [&](const kafka::DeletedTopic& deleted) {
+        const auto found = std::ranges::find_if(deletions, [&](const auto& one) {
+            return one->id != kafka::Uuid{} && one->id == deleted.id;
+        });
+        return found == deletions.end() ? deleted.name : (*found)->topic;
+    };
+    const auto names = to_vector(deletions, [](const auto& one) { return one->topic; });
+    auto body = guard::request_for(deletions, for_broker());
+    if (names.size() == 1) {
+        return change(Deed::remove, names, deletion_request(names.front(), std::move(body)));
+    }
+    return change(Deed::remove, names,
+                  topic_request(ApiKey::delete_topics, std::move(body), kafka::decode_delete_topics,
+                                name_of));
+}
+
 Result<void> TopicClient::remove(const guard::Approved<guard::TopicDeletion>& deletion) {
-    return change(Deed::remove, {deletion->topic},
-                  deletion_request(deletion->topic, request_for(deletion, for_broker())))
-        .front();
+    return remove(std::span(&deletion, 1)).front();
 }
 
 Result<void> TopicClient::remove_canary() {

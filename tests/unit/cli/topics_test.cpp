@@ -159,6 +159,30 @@ TEST_F(TopicClientTest, AsksTheControllerForChanges) {
     EXPECT_EQ(agents_[1]->asked[std::to_underlying(kafka::ApiKey::delete_topics)], 1);
 }
 
+TEST_F(TopicClientTest, DeletesSeveralTopicsWithOneRequestAndMatchesTheResultsById) {
+    constexpr std::int16_t kUnknownTopicId = 100;
+    const std::vector deletions{
+        guard::approve(guard::TopicDeletion{"a", kafka::Uuid::random()}, {.loss = true}).value(),
+        guard::approve(guard::TopicDeletion{"b", kafka::Uuid::random()}, {.loss = true}).value()};
+    kafka::Writer out;
+    out.int32(0);
+    out.compact_array(2);
+    for (const std::size_t i : {1U, 0U}) {
+        out.compact_nullable_string(std::nullopt);
+        out.uuid(deletions[i]->id);
+        out.int16(i == 1 ? kUnknownTopicId : std::int16_t{0});
+        out.compact_nullable_string(std::nullopt);
+        out.no_tags();
+    }
+    out.no_tags();
+    agents_[1]->bodies[std::to_underlying(kafka::ApiKey::delete_topics)] = out.take();
+    const auto outcomes = client().remove(deletions);
+    EXPECT_TRUE(outcomes.at(0));
+    ASSERT_FALSE(outcomes.at(1));
+    EXPECT_THAT(outcomes[1].error().message, HasSubstr("'b'"));
+    EXPECT_EQ(agents_[1]->asked[std::to_underlying(kafka::ApiKey::delete_topics)], 1);
+}
+
 TEST_F(TopicClientTest, IgnoresADeadBrokerThatKraftNamesAsTheController) {
     kafka_.is_kraft = true;
     agents_[1]->trouble = test::Trouble::unreachable;

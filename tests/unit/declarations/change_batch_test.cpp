@@ -36,6 +36,15 @@ TEST(ChangeBatches, EndAtALimitAnotherKindARepeatedObjectOrADeletion) {
                 ElementsAre(1, 2));
 }
 
+TEST(ChangeBatches, HoldAHundredDeletionsOfTopics) {
+    std::vector<ApprovedChange> changes;
+    changes.reserve(250);
+    for (int i = 0; i < 250; ++i) {
+        changes.push_back(approved_change(guard::TopicDeletion{"topic-" + std::to_string(i)}));
+    }
+    EXPECT_THAT(batch_sizes(changes), ElementsAre(100, 100, 50));
+}
+
 TEST(ChangeBatches, TheirEventsNameEveryObject) {
     std::vector<ApprovedChange> changes;
     changes.reserve(900);
