@@ -5,12 +5,14 @@ import http.client
 import json
 import pathlib
 import re
+import subprocess
 import time
 
+import clusters
 from felt import Cluster, wait_until_quiet
 
 DOCUMENT = """apiVersion: ballast/v1
-name: bench
+name: {name}
 security: open
 kafka:
   version: 4.4.0
@@ -23,8 +25,9 @@ authorization: {{superUsers: [ANONYMOUS]}}
 
 
 @contextlib.contextmanager
-def started(brokers):
-    cluster = Cluster(DOCUMENT.format(brokers=brokers), {}, "4.4.0")
+def started(brokers, name="bench"):
+    cluster = Cluster(DOCUMENT.format(brokers=brokers, name=name), {}, "4.4.0")
+    cluster.names = ["--name", name, "--dir", str(cluster.cluster)]
     try:
         cluster.start()
         wait_until_quiet()
@@ -33,11 +36,12 @@ def started(brokers):
         cluster.stop()
 
 
-def inventory(scale, replicas=1):
+def inventory(scale, replicas=1, config=None):
+    topic = {"partitions": 1, "replicas": replicas} | ({"config": config} if config else {})
     users = 100 * scale
     rule = {"resource": "TOPIC", "pattern": "LITERAL", "operation": "READ", "permission": "ALLOW"}
     return {
-        "topics": {f"topic-{i}": {"partitions": 1, "replicas": replicas} for i in range(200 * scale)},
+        "topics": {f"topic-{i}": topic for i in range(200 * scale)},
         "quotas": [{"user": f"user-{i}", "quotas": {"producer_byte_rate": 1e6}} for i in range(users)],
         "acls": [
             rule | {"name": f"topic-{i // 5}", "principal": f"User:user-{i % users}"}
@@ -46,10 +50,32 @@ def inventory(scale, replicas=1):
     }
 
 
-def write_export(cluster, scale, replicas=1):
+def write_export(cluster, scale, replicas=1, config=None):
     file = cluster.folder / "export.json"
-    file.write_text(json.dumps(inventory(scale, replicas)))
+    file.write_text(json.dumps(inventory(scale, replicas, config)))
     return file
+
+
+def write_declarations(cluster, name, **lists):
+    file = cluster.folder / name
+    text = "".join(f"{key}: {json.dumps(entries)}\n" for key, entries in lists.items())
+    file.write_text(cluster.text + text)
+    return file
+
+
+def bootstrap_of(cluster):
+    return cluster.bootstrap.split(",")[0]
+
+
+def batched_admin(cluster, scale, *jobs):
+    """Returns the seconds of each job of BatchedAdmin.java."""
+    jars = clusters.KAFKA.with_name("4.4.0") / "libs/*"
+    source = pathlib.Path(__file__).with_name("BatchedAdmin.java")
+    command = [clusters.JAVA_HOME / "bin/java", "-cp", jars, source, bootstrap_of(cluster), str(scale), *jobs]
+    done = subprocess.run(command, capture_output=True, text=True, check=False)
+    if done.returncode != 0:
+        raise SystemExit(f"{jobs}: {done.stderr}")
+    return [float(word) for word in done.stdout.split()[-len(jobs) :]]
 
 
 def seconds_of(work, *arguments):
@@ -73,6 +99,16 @@ class Api:
         with contextlib.closing(self.send(method, path, body)) as connection:
             response = connection.getresponse()
             return response.status, response.read()
+
+    def answer(self, method, path, body=None):
+        """Returns the body of a response that must be successful."""
+        status, text = self.ask(method, path, None if body is None else json.dumps(body))
+        if status >= 300:
+            raise SystemExit(f"{method} {path} got {status}: {text[:500]}")
+        return text
+
+    def use_token(self, secret):
+        self.headers["Authorization"] = f"Bearer {secret}"
 
     def routes(self):
         paths = json.loads(self.ask("GET", "/openapi.json")[1])["paths"]
