@@ -5,9 +5,12 @@
 #include <algorithm>
 #include <ranges>
 #include <set>
+#include <variant>
 
+#include "common/base/collect.hpp"
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
+#include "coordinator/admin/change_batch.hpp"
 #include "coordinator/mirror/maker_settings.hpp"
 #include "coordinator/mirror/topic_sizes.hpp"
 
@@ -272,6 +275,25 @@ std::vector<guard::TopicCreation> own_topics(const std::string& name) {
             {.name = state + ".status", .partitions = 1, .configs = compacted}};
 }
 
+// The batches are small enough for a target with ZooKeeper. It stops after one with a refusal.
+template <class Change, class Send>
+Result<void> send_in_batches(const std::vector<Change>& changes, const Send& send) {
+    std::vector<ApprovedChange> approved;
+    for (const auto& change : changes) {
+        TRY(auto one, guard::approve(change, {}));
+        approved.emplace_back(std::move(one));
+    }
+    const auto typed = [](const ApprovedChange& one) {
+        return std::get<guard::Approved<Change>>(one);
+    };
+    for (const auto batch : split_into_batches(approved, kMostZooKeeperRecords)) {
+        for (const auto& outcome : send(to_vector(batch, typed))) {
+            TRY_VOID(outcome);
+        }
+    }
+    return {};
+}
+
 // The records that end what the state knows about a target topic.
 void forget_topic(const MirrorStore& store, const std::string& id, Records& changes) {
     for (const auto& [key, value] : store.values()) {
@@ -321,9 +343,9 @@ Result<CreationPlan> plan_creation(CreationPlan plan, const MirrorState* earlier
         plan.warnings.emplace_back(
             "the source has no topic IDs, so a topic that is recreated there may not be noticed");
     }
-    for (const auto& creation : plan.creations) {
-        TRY_VOID(client.validate(creation));
-    }
+    TRY_VOID(send_in_batches(plan.creations, [&](const auto& batch) {
+        return client.validate(to_vector(batch, [](const auto& one) { return *one; }));
+    }));
     return plan;
 }
 
@@ -332,14 +354,8 @@ Result<void> create_mirror(const CreationPlan& plan, MirrorStore& store, MirrorC
     auto creations = own_topics(plan.name);
     std::erase_if(creations, [&](const auto& own) { return target.find(own.name) != nullptr; });
     creations.insert(creations.end(), plan.creations.begin(), plan.creations.end());
-    for (const auto& creation : creations) {
-        TRY(const auto approved, guard::approve(creation, {}));
-        TRY_VOID(client.create(approved));
-    }
-    for (const auto& change : plan.changes) {
-        TRY(const auto approved, guard::approve(change, {}));
-        TRY_VOID(client.alter(approved));
-    }
+    TRY_VOID(send_in_batches(creations, [&](const auto& batch) { return client.create(batch); }));
+    TRY_VOID(send_in_batches(plan.changes, [&](const auto& batch) { return client.alter(batch); }));
     if (!creations.empty()) {
         (void)client.wait_until_known(creations.back().name, true, kTopicAppears);
     }
