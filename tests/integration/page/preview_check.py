@@ -265,7 +265,7 @@ class Previews(PreviewDriver):
             "refused", "99 is not installed", f"kafka.version={'3.9' if has_zookeeper() else '4.4'}.99"
         )
         self.configure("harmless", "would join", f"kafka.replicas={len(brokers()) + 1}")
-        longer = ask("apply --set kafka.config.log.retention.ms=1209600000 --wait")["operation"]["id"]
+        longer = ask("apply --set kafka.config.log.retention.ms=1209600000 --wait --yes")["operation"]["id"]
         self.compare(
             "harmful",
             "14d.* -> default.*may lose records",
@@ -303,7 +303,6 @@ class Previews(PreviewDriver):
                 f"scale kafka {len(brokers()) + 1}",
                 {"replicas": len(brokers()) + 1},
             ),
-            ("issue certificates", SECURITY, "Rotate certificates", "certificates rotate", {}),
             ("step 1 of 3", SECURITY, "Rotate CA", "certificates rotate --ca", {}),
             ("both passwords", SECURITY, "Rotate replication password", "secrets rotate", {}),
         ):
@@ -311,6 +310,7 @@ class Previews(PreviewDriver):
 
     def test_5_operations(self):
         self.operations("harmless")
+        self.compare("harmless", "issue certificates", SECURITY, "Rotate certificates", "certificates rotate")
         self.compare(
             "harmful",
             "reassign 4 partitions.*Replicas will be deleted",
@@ -335,7 +335,7 @@ class Previews(PreviewDriver):
             "rebalance --disks",
             moves="between disks",
         )
-        self.compare("refused", "replica", OPERATIONS, "Scale", "scale kafka 2", replicas=2)
+        self.compare("refused", "replica|controllers", OPERATIONS, "Scale", "scale kafka 2", replicas=2)
         self.compare(
             "refused",
             "nowhere",
@@ -344,7 +344,13 @@ class Previews(PreviewDriver):
             "rebalance --empty nowhere",
             directory="nowhere",
         )
-        self.compare("refused", "kafka-2", node("kafka-2"), "Replace", "node replace kafka-2")
+        self.compare(
+            "refused" if has_zookeeper() else "harmless",
+            "kafka-2",
+            node("kafka-2"),
+            "Replace",
+            "node replace kafka-2",
+        )
         if has_zookeeper():
             self.compare(
                 "harmless",
@@ -362,7 +368,7 @@ class Previews(PreviewDriver):
             self.see("Refused.*ballast upgrade finalize")
             self.compared.add("Finalize upgrade")
         else:
-            self.compare("empty", "final", OPERATIONS, "Finalize upgrade", "upgrade finalize")
+            self.compare("empty", "already those", OPERATIONS, "Finalize upgrade", "upgrade finalize")
 
     def test_6_steering(self):
         self.compare(

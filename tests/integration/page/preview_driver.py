@@ -33,13 +33,15 @@ REWRITES = [
     (r"only the cli and the api can go ahead anyway\.$", ""),
     (r"^warning: this may lose records", "this may lose records"),
     (r"^\d+\. ", ""),
-    (r"^(warning|refused): \S+?(:\d+:\d+)?: (?=kafka\.)", r"\1: "),
+    (r"^(warning|refused): (--set )?\S+: (?=kafka\.\S+: )", r"\1: "),
     (r"; [^;]*(--[a-z]|“)[^;]*$", ""),
     # The canary keeps writing, and the brokers measure their traffic again.
-    (r"not measured|[\d.]+ (bytes?|[kmg]?i?b)(/s)?( -> [\d.]+ (bytes?|[kmg]?i?b)(/s)?)?", "SIZE"),
+    (r"not measured|[\d.]+ (bytes?|[kmg]?i?b)\b(/s)?( -> [\d.]+ (bytes?|[kmg]?i?b)(/s)?)?", "SIZE"),
     (r"\d+% to \d+%", "RANGE"),
 ]
-OWN_LINES = r"next: |(topic|group) \S+ would be (altered|reset|deleted|truncated)"
+OWN_LINES = (
+    r"next: |refused: nothing was changed: |(topic|group) \S+ would be (altered|reset|deleted|truncated)"
+)
 
 
 def normalized(lines):
