@@ -204,10 +204,14 @@ foreach(kafka 3.7.2 3.8.1)
     ENVIRONMENT BALLAST_KAFKA=${kafka})
 endforeach()
 
-ballast_integration_test(page_test SOURCES page/page_test.cpp TIMEOUT 1200)
-target_compile_definitions(page_test PRIVATE
-  BALLAST_PAGE_CHECKS="${CMAKE_CURRENT_SOURCE_DIR}/page"
-  BALLAST_PAGE_OUTPUT="${CMAKE_CURRENT_BINARY_DIR}/page")
+ballast_integration_test(page_test SOURCES page/page_test.cpp TIMEOUT 2000)
+ballast_integration_test(preview_test SOURCES page/preview_test.cpp TIMEOUT 700)
+ballast_integration_run(preview_test.zookeeper preview_test TIMEOUT 700 ENVIRONMENT BALLAST_PREVIEWED_KAFKA=3.9.2)
+foreach(test page_test preview_test)
+  target_compile_definitions(${test} PRIVATE
+    BALLAST_PAGE_CHECKS="${CMAKE_CURRENT_SOURCE_DIR}/page"
+    BALLAST_PAGE_OUTPUT="${CMAKE_CURRENT_BINARY_DIR}/page")
+endforeach()
 
 ballast_integration_test(schema_test SOURCES schema/schema_test.cpp TIMEOUT 700)
 ballast_integration_run(schema_test.long schema_test TIMEOUT 700 ENVIRONMENT BALLAST_EXAMPLES=15)

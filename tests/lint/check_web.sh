@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# check_web.sh ROOT [--write]: lints and type-checks the dashboard, and compares its vendored libraries
-# with their npm packages. With --write, it formats the sources and replaces the vendored files.
+# check_web.sh ROOT [--write | --install]: lints and type-checks the dashboard, and compares its vendored
+# libraries with their npm packages. With --write, it formats the sources and replaces the vendored files.
+# With --install, it only installs the npm packages, of which the browser tests need axe-core.
 set -euo pipefail
 root=$(cd "$1" && pwd)
 web=$root/coordinator/web
@@ -12,6 +13,7 @@ if ! cmp -s "$web/package.json" "$tools/installed"; then
   (cd "$tools" && npm install --ignore-scripts --no-audit --no-fund --no-package-lock)
   cp "$web/package.json" "$tools/installed"
 fi
+[ "${2:-}" != --install ] || exit 0
 
 while read -r original copy; do
   [ "${2:-}" != --write ] || install -D -m 644 "$modules/$original" "$web/vendor/$copy"

@@ -24,7 +24,7 @@ packages_for() {
     npm) command -v npm >/dev/null || say npm ;;
     yaml) say python3-yaml ;;
     sanitizers) say libclang-rt-19-dev ;;
-    browser) say chromium chromium-driver python3-selenium ;;
+    browser) say chromium chromium-driver libnss3-tools python3-selenium ;;
     kerberos) say krb5-kdc krb5-admin-server krb5-user libsasl2-modules-gssapi-mit ;;
     schemathesis | python-clients) say python3-venv ;;
     faketime | haproxy | jq | kcat | nftables | debootstrap | qemu-user-static | skopeo) say "$1" ;;
@@ -59,6 +59,7 @@ fetch_for() {
     kafka-*) fetch_kafka_with_tools "${1#kafka-}" ;;
     zookeeper-*) fetch_zookeeper "${1#zookeeper-}" ;;
     linters) fetch_python_linters ;;
+    axe-core) "$BALLAST_ROOT/tests/lint/check_web.sh" "$BALLAST_ROOT" --install ;;
     prometheus) fetch_prometheus ;;
     jmx-exporter) fetch_jmx_exporter ;;
     openbao) fetch_openbao ;;

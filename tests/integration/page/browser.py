@@ -1,7 +1,9 @@
 """A headless Chromium that talks to nobody but this machine, driven over WebDriver."""
 import base64
 import json
+import os
 import shutil
+import subprocess
 import tempfile
 import time
 
@@ -18,13 +20,15 @@ PHONE = (375, 812)
 class Browser:
     """Owns the processes of chromedriver and Chromium, and their profile, until close()."""
 
-    def __init__(self):
+    def __init__(self, ca=None, hosts=None):
+        """It also trusts the CA in the file `ca`, and resolves the names in `hosts` to their addresses."""
+        self.hosts = hosts or {}
         self.profile = tempfile.mkdtemp(prefix="ballast-chromium-")
         self.driver = None
         self.requests = []  # each URL that a page asked for
         self.console = []  # (level, text) of each message
         try:
-            service = Service(CHROMEDRIVER)
+            service = Service(CHROMEDRIVER, env=self._home_that_trusts(ca) if ca else None)
             self.driver = webdriver.Chrome(service=service, options=self._options())
             self.driver.set_page_load_timeout(20)
             self.driver.set_script_timeout(10)
@@ -35,13 +39,21 @@ class Browser:
             self.close()
             raise
 
+    def _home_that_trusts(self, ca):
+        store = f"{self.profile}/.pki/nssdb"
+        os.makedirs(store)
+        for words in (["-N", "--empty-password"], ["-A", "-n", "cluster", "-t", "C,,", "-i", ca]):
+            subprocess.run(["certutil", "-d", f"sql:{store}", *words], check=True)
+        return os.environ | {"HOME": self.profile}
+
     def _options(self):
+        mapped = "".join(f"MAP {name} {address}, " for name, address in self.hosts.items())
         options = Options()
         options.binary_location = CHROMIUM
         for argument in ("--headless=new", "--no-sandbox",  # CI's user is root
                          "--disable-dev-shm-usage", "--disable-gpu", "--disable-background-networking",
                          "--disable-component-update", "--disable-sync", "--no-first-run", "--no-default-browser-check",
-                         "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.*, EXCLUDE localhost",
+                         f"--host-resolver-rules={mapped}MAP * ~NOTFOUND, EXCLUDE 127.*, EXCLUDE localhost",
                          f"--user-data-dir={self.profile}"):
             options.add_argument(argument)
         options.set_capability("goog:loggingPrefs", {"browser": "ALL", "performance": "ALL"})

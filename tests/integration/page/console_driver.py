@@ -28,6 +28,12 @@ def produce(topic, lines, *words):
 
 
 class ConsoleDriver(InBrowser):
+    # The coordinator cuts the event stream of a login that has ended.
+    expected_errors = (
+        "Failed to load resource: the server responded with a status of",
+        "/v1/events - Failed to load resource: net::ERR_INCOMPLETE_CHUNKED_ENCODING",
+    )
+
     def log_in(self, token=None):
         words = [BALLAST, "dashboard", "--name", NAME, "--dir", FOLDER, *(["--token-stdin"] if token else [])]
         self.browser.view(DESKTOP)
@@ -94,5 +100,5 @@ class ConsoleDriver(InBrowser):
         return self.browser.run(script, path, method, is_page)
 
     def tearDown(self):
-        self.check_console("Failed to load resource: the server responded with a status of")
+        self.check_console(*self.expected_errors)
         super().tearDown()

@@ -26,7 +26,8 @@ TEST(Page, ShowsARealClusterInARealBrowser) {
     ASSERT_EQ(cluster.up({"--file", document}).exit_code, 0);
     ASSERT_TRUE(cluster.create_topic("kept", {"--partitions", "6"}));
     // Debian's own Python: another one in PATH would not find Debian's selenium.
-    for (const std::string script : {"/page_check.py", "/console_check.py", "/on_call_check.py"}) {
+    for (const std::string script : {"/page_check.py", "/console_check.py", "/on_call_check.py",
+                                     "/facts_check.py", "/keyboard_check.py", "/login_check.py"}) {
         const auto checked = run_command(
             {"/usr/bin/python3", "-B", BALLAST_PAGE_CHECKS + script, binary_folder() / "ballast",
              cluster.name(), cluster.folder(), BALLAST_PAGE_OUTPUT},
