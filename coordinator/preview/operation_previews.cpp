@@ -25,15 +25,6 @@ void add_lines(std::vector<std::string>& lines, const Json::Value& more) {
     std::ranges::move(lines_of(more), std::back_inserter(lines));
 }
 
-void refuse_blockers(Preview& preview, const Json::Value& blockers) {
-    for (const auto& blocker : blockers) {
-        const auto node = blocker["node"].asString();
-        const auto message = blocker["message"].asString();
-        preview.refuse(Objection{blocker["code"].asString(),
-                                 message.contains(node) ? message : node + ": " + message});
-    }
-}
-
 std::string expected_time(const Json::Value& step) {
     return format_duration(std::chrono::seconds{step["expected_seconds"].asInt64()});
 }
@@ -216,7 +207,11 @@ Preview roll_preview(const Json::Value& plan) {
     if (!table.rows.empty()) {
         preview.tables.push_back(std::move(table));
     }
-    refuse_blockers(preview, plan["refused"]);
+    for (const auto& blocker : plan["refused"]) {
+        const auto node = blocker["node"].asString();
+        preview.refuse(Objection{blocker["code"].asString(), (node.empty() ? "" : node + ": ") +
+                                                                 blocker["message"].asString()});
+    }
     return preview;
 }
 
@@ -230,7 +225,9 @@ Preview rebalance_preview(const Json::Value& plan) {
     if (plan.isMember("remaining_metadata")) {
         preview.warnings.push_back(plan["remaining_metadata"].asString());
     }
-    refuse_blockers(preview, plan["refused"]);
+    for (const auto& blocker : plan["refused"]) {
+        preview.refuse(Objection{blocker["code"].asString(), blocker["message"].asString()});
+    }
     if (!preview.refusals.empty()) {
         return preview;
     }

@@ -62,13 +62,11 @@ constexpr std::array<TroubleRow, kTroubleKinds> kTroubles{{
      "a reassignment is in progress for {}", ""},
     {Trouble::rf_one, "RF_ONE", Severity::info, true, false,
      "the replication factor of {} is 1, so a restart of the broker makes the data unavailable",
-     "raise the replication factor, or accept the downtime with "
-     "`ballast roll --allow-unavailable`"},
+     "raise the replication factor, or accept that with `ballast roll --allow-unavailable`"},
     {Trouble::rf_at_min_isr, "RF_AT_MIN_ISR", Severity::info, true, true,
      "the replication factor of {} is not higher than min.insync.replicas, so writes with acks=all "
      "fail whenever one of the brokers restarts",
-     "raise the replication factor, or accept the downtime with "
-     "`ballast roll --allow-unavailable`"},
+     "raise the replication factor, or accept that with `ballast roll --allow-unavailable`"},
 }};
 
 constexpr const char* kLacksReplicas =

@@ -111,7 +111,7 @@ class Console(ConsoleDriver):
     def test_3_nodes(self):
         self.open("nodes")
         self.click("kafka-1")
-        self.see("SERVING: stop operator")
+        self.see("Command: stop operator")
         self.click("Effective configuration")
         self.fill(search="jaas")
         self.see(r"sasl.jaas.config \(hidden\)")

@@ -1,5 +1,6 @@
 // GroupReader on brokers in memory, some of which are in trouble.
 #include "coordinator/admin/groups/group_reader.hpp"
+#include "common/base/advice.hpp"
 
 #include <gmock/gmock.h>
 
@@ -368,7 +369,7 @@ TEST_F(GroupRoutesTest, ResetsANewGroupOnlyOnRequest) {
     const std::string reset = R"({"group":"new","to":"latest","topics":["orders"])";
     const auto refused = call("planGroupReset", reset + "}").error();
     EXPECT_EQ(refused.kind, ErrorKind::not_found);
-    EXPECT_THAT(refused.message, HasSubstr("--create"));
+    EXPECT_THAT(message_with_flags(refused), HasSubstr("--create"));
     const auto plan = call("planGroupReset", reset + R"(,"create":true})").value();
     EXPECT_EQ(plan.body["partitions"][0]["to"].asInt(), 12);
 }

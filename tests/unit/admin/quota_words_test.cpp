@@ -1,4 +1,5 @@
 #include "coordinator/guard/quota_words.hpp"
+#include "common/base/advice.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -34,7 +35,7 @@ TEST(QuotaWords, NameWhoseQuotaItIs) {
     ASSERT_TRUE(request);
     EXPECT_EQ(request->entity,
               (kafka::QuotaEntity{{"client-id", "report"}, {"user", std::nullopt}}));
-    EXPECT_THAT(quota_request({.whose = {}, .quotas = {"a=1"}}).error().message,
+    EXPECT_THAT(message_with_flags(quota_request({.whose = {}, .quotas = {"a=1"}}).error()),
                 HasSubstr("--user"));
     EXPECT_THAT(quota_request({.whose = {{"ip", "::1"}}, .quotas = {"a"}}).error().message,
                 HasSubstr("QUOTA=VALUE"));

@@ -1,6 +1,7 @@
 // Truncation on two brokers in memory, and the units of topic settings.
 #include <gmock/gmock.h>
 
+#include "common/base/advice.hpp"
 #include "common/base/json.hpp"
 #include "common/base/setting_value.hpp"
 #include "common/kafka/list_offsets.hpp"
@@ -133,7 +134,7 @@ TEST_F(TruncationTest, KeepsEverythingFromTheFirstRecordWithoutATimestamp) {
     EXPECT_THAT(to_json(planned["warnings"]),
                 testing::AllOf(testing::HasSubstr(
                                    "2 partitions (orders-0 at offset 10, orders-1 at offset 40)"),
-                               testing::HasSubstr("--before-offset")));
+                               testing::HasSubstr("choose a partition and an offset")));
     EXPECT_EQ(planned["unchecked_records"], 0);
     EXPECT_EQ(planned["emptied_partitions"], 0);
     EXPECT_TRUE(apply(planned));
@@ -161,7 +162,7 @@ TEST_F(TruncationTest, SaysWhichPartitionsBecomeEmpty) {
 TEST_F(TruncationTest, NeedsAnOffsetIfItCannotReadTheNewestRecords) {
     timestamps_[1].clear();
     EXPECT_THAT(
-        error_of(plan(R"({"before_timestamp": 5})")).message,
+        message_with_flags(error_of(plan(R"({"before_timestamp": 5})"))),
         testing::AllOf(testing::HasSubstr("orders-1"), testing::HasSubstr("--before-offset")));
     EXPECT_EQ(plan(R"({"partition": 1, "before_offset": 50})").value().body["records"], 40);
 }

@@ -25,7 +25,7 @@ ballast_test(cli_groups_test
           kafka_faults_test.cpp
   DEPS ballast_cli)
 ballast_test(cli_topics_test
-  SOURCES ../coordinator_agents/fake_cluster.cpp topics_test.cpp
+  SOURCES ../coordinator_agents/fake_cluster.cpp topic_output_test.cpp topics_test.cpp
   DEPS ballast_cli)
 ballast_test(cli_jvm_test
   SOURCES jvm_pages_test.cpp

@@ -1,6 +1,6 @@
-// Topics as `ballast topic` shows and changes them.
+// Topics as `ballast topic` reads and changes them.
+#include "common/base/advice.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
-#include "coordinator/cli/topics/topic_output.hpp"
 
 #include <fmt/format.h>
 #include <gmock/gmock.h>
@@ -11,96 +11,15 @@
 #include "common/kafka/wire.hpp"
 #include "coordinator/admin/topics/topic_client.hpp"
 #include "coordinator/admin/topics/topic_json.hpp"
-#include "tests/unit/cli/fake_terminal.hpp"
 #include "tests/unit/cli/topic_group_calls.hpp"
 #include "tests/unit/coordinator_agents/fake_cluster.hpp"
 
 namespace ballast::cli {
 namespace {
 
-using test::FakeTerminal;
 using ::testing::ElementsAre;
 using ::testing::HasSubstr;
 
-TopicDescription sample_topic() {
-    return {.topic = {.name = "orders",
-                      .partitions = {{.index = 0, .leader = 1, .replicas = {1, 2}, .isr = {1, 2}},
-                                     {.index = 1, .leader = 2, .replicas = {2, 1}, .isr = {2}},
-                                     {.index = 2, .leader = -1, .replicas = {1, 2}}}},
-            .config = {{"retention.ms", "60000"}},
-            .min_isr = {{1, 2}}};
-}
-
-TEST(TopicOutput, MarksWhatIsNotWell) {
-    FakeTerminal fake;
-    auto described = sample_topic();
-    described.settings = {{.name = "flush.ms", .value = "9"},
-                          {.name = "retention.bytes", .value = "-1"}};
-    auto topic =
-        topic_json(described, {}, {},
-                   {{0, {.start = 5, .end = 90, .bytes = 4096}}, {2, {.problem = "no leader"}}});
-    topic["groups"][0]["name"] = "billing";
-    topic["groups"][0]["state"] = "Empty";
-    topic["groups"][0]["topic_lag"] = 7;
-    EXPECT_TRUE(
-        render_topic(topic, OutputFormat::wide, fake.make()).contains("flush.ms=9 (default)"));
-    EXPECT_EQ(render_topic(topic, OutputFormat::table, fake.make()),
-              "orders: 3 partitions, replication factor 2\n"
-              "  retention.ms=60000\n"
-              "  retention.bytes=-1 (default)\n"
-              "PARTITION  LEADER  REPLICAS  ISR  MIN-ISR  START  END   SIZE  NOTE\n"
-              "        0       1  1,2       1,2        2      5   90  4 KiB\n"
-              "        1       2  2,1       2          -      -    -      -  replicas out of sync\n"
-              "        2    none  1,2       -          2      -    -      -  no leader\n"
-              "\nGROUP    STATE  LAG\nbilling  Empty    7\n");
-}
-
-TEST(TopicOutput, ShowsOnlyWhatIsAskedFor) {
-    FakeTerminal fake;
-    auto topic = sample_topic();
-    topic.min_isr = {{1, 1}, {2, 1}};
-    const auto rows = [&](const PartitionFilter& trouble) {
-        const auto text =
-            render_topic(topic_json(topic, trouble), OutputFormat::table, fake.make());
-        EXPECT_TRUE(text.starts_with("orders: 3 partitions, replication factor 2")) << text;
-        return std::ranges::count(text, '\n') - 3;
-    };
-    EXPECT_EQ(rows({.under_replicated = true}), 2);
-    EXPECT_EQ(rows({.at_min_isr = true}), 2);
-    EXPECT_EQ(rows({.unavailable = true}), 1);
-    topic.min_isr = {{1, 3}, {2, 3}};  // Kafka takes the number of replicas for it
-    EXPECT_EQ(rows({.at_min_isr = true}), 2);
-    topic.topic.partitions.resize(1);
-    EXPECT_TRUE(
-        render_topic(topic_json(topic, {.unavailable = true}), OutputFormat::table, fake.make())
-            .ends_with("no partition matches the filter\n"));
-}
-
-TEST(TopicOutput, IsYamlAndJson) {
-    FakeTerminal fake;
-    TopicDescription topic = sample_topic();
-    topic.topic.partitions.resize(1);
-    EXPECT_EQ(
-        render_topic(topic_json(topic, {}), OutputFormat::yaml, fake.make()),
-        "config:\n  retention.ms: \"60000\"\ngroups: null\ninternal: false\nname: orders\n"
-        "partitions:\n  - bytes: null\n    id: 0\n    isr:\n      - 1\n      - 2\n    leader: 1\n"
-        "    log_end_offset: null\n    log_start_offset: null\n    min_isr: 2\n"
-        "    replicas:\n      - 1\n      - 2\nreplication_factor: 2\nsettings: []\n");
-    EXPECT_EQ(render_topics({}, OutputFormat::json, fake.make()), "{\n  \"topics\": []\n}\n");
-}
-
-TEST(TopicOutput, ListsOneRowATopic) {
-    FakeTerminal fake;
-    Json::Value list;
-    list["topics"].append(topic_summary_json(sample_topic().topic));
-    list["topics"].append(topic_summary_json({.name = "__offsets", .internal = true}));
-    EXPECT_EQ(render_topics(list, OutputFormat::table, fake.make()),
-              "NAME       PARTITIONS  REPLICAS  KIND\n"
-              "orders              3         2\n"
-              "__offsets           0         0  internal\n");
-}
-
-// A broker's answer about one topic: its error and what it says.
 std::string verdict(std::int16_t error, std::optional<std::string_view> message) {
     kafka::Writer out;
     out.int32(0);
@@ -277,7 +196,7 @@ TEST(Refusals, SayWhatKafkaSaysAndTheWayOut) {
                Deed::create,
                ErrorKind::refused,
                "larger than available brokers: 1. (it cannot exceed the number of registered "
-               "brokers; "
+               "brokers); "
                "without --replication-factor, the brokers' default.replication.factor"},
           Case{{37, ""}, Deed::create, ErrorKind::invalid, "num.partitions"},
           Case{{37, ""}, Deed::alter, ErrorKind::invalid, "can only be increased"},
@@ -291,11 +210,11 @@ TEST(Refusals, SayWhatKafkaSaysAndTheWayOut) {
           Case{{36, "Topic 't' is marked for deletion."},
                Deed::create,
                ErrorKind::refused,
-               "marked for deletion. (`ballast topic describe`"},
+               "marked for deletion. (a pending deletion"},
           Case{{42, "odd"}, Deed::create, ErrorKind::refused, "x: odd (INVALID_REQUEST)"}}) {
         const auto error = to_error(verdict, deed, "x");
         EXPECT_EQ(error.kind, kind) << error.message;
-        EXPECT_THAT(error.message, HasSubstr(std::string(says)));
+        EXPECT_THAT(message_with_flags(error), HasSubstr(std::string(says)));
     }
 }
 
@@ -457,7 +376,7 @@ TEST_F(TopicRoutesTest, AltersWithPossibleLossOnlyIfAccepted) {
     const std::string higher = R"({"config":{"min.insync.replicas":"3"})";
     EXPECT_EQ(call("alterTopic", higher + "}").error().code, "NOT_CONFIRMED");
     const auto blocking = call("planTopicAlteration", higher + "}").value().body;
-    EXPECT_EQ(harm_to_confirm(blocking), "Writes may fail.");
+    EXPECT_EQ(blocking["preview"]["confirmation"], "Writes may fail.");
     auto request = parse_json(higher + "}").value();
     accept_losses(request, blocking, false);
     EXPECT_TRUE(call("alterTopic", to_json(request)));
@@ -485,7 +404,7 @@ TEST_F(TopicRoutesTest, ProtectsInternalTopics) {
               refusal("planTopicAlteration", R"({"partitions":9})", {}),
               refusal("deleteTopic", "", {{"confirm", name}})}) {
             EXPECT_EQ(error.code, "INTERNAL_TOPIC") << name;
-            EXPECT_THAT(error.message, HasSubstr("--allow-internal"));
+            EXPECT_THAT(error.advice, HasSubstr("{allow_internal}"));
         }
     }
     EXPECT_EQ(asked(kafka::ApiKey::create_partitions) + asked(kafka::ApiKey::delete_topics), 0);

@@ -97,7 +97,7 @@ TEST(Gate, OnlyClientsOfTheApiAreToldWhichMemberConfirms) {
     Api api;
     const auto refused =
         api.order("/v1/operations", to_json(apply_with(api.document, "log.retention.ms")));
-    EXPECT_THAT(message_of(refused), testing::EndsWith("; set /accept_loss to true to confirm it"));
+    EXPECT_THAT(message_of(refused), testing::EndsWith("anyway, use /accept_loss"));
     EXPECT_THAT(http::to_error(refused).message, testing::EndsWith(")"));
 }
 

@@ -1,4 +1,5 @@
 #include "coordinator/admin/certificates/rotation.hpp"
+#include "common/base/advice.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -99,7 +100,7 @@ class Rotations : public ::testing::Test {
     }
     std::string refusal(OperationKind kind, const char* request = "{}") {
         const auto prepared = prepare(kind, request);
-        return prepared.refusal ? prepared.refusal->message : "";
+        return prepared.refusal ? message_with_flags(*prepared.refusal) : "";
     }
     Operation begin(OperationKind kind, const char* request = "{}") {
         const auto prepared = prepare(kind, request);
