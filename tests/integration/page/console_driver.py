@@ -53,9 +53,10 @@ class ConsoleDriver(InBrowser):
         self.browser.wait(f"{pattern} is shown: {shown}", SCOPE + script, pattern, shown, limit=limit)
 
     def click(self, label, row=""):
-        script = """const found = [...scope.querySelectorAll('a, button')].find((one) =>
+        script = """const all = [...scope.querySelectorAll('a, button')].filter((one) =>
             one.textContent.startsWith(arguments[0]) &&
             (one.closest('tr')?.innerText ?? '').includes(arguments[1]));
+          const found = all.find((one) => one.textContent === arguments[0]) ?? all[0];
           found?.click();
           return Boolean(found)"""
         self.browser.wait(f"the button {label}", SCOPE + script, label, row, limit=20)
