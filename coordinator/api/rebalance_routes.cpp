@@ -127,6 +127,9 @@ net::awaitable<Response> post_plan(ApiParts& parts, Request request) {
         answer["remaining_metadata"] = remaining;
     }
     auto preview = rebalance_preview(answer);
+    if (!options->topic.empty()) {
+        preview.object = "topic " + options->topic;
+    }
     const auto wanted = asked_by(
         request.peer, {.kind = options->disks ? OperationKind::disks : OperationKind::rebalance,
                        .options = {.nodes = plan.nodes}});

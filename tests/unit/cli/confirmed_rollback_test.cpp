@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "common/base/advice.hpp"
 #include "tests/unit/cli/fake_terminal.hpp"
 
 namespace ballast::cli {
@@ -73,8 +74,8 @@ TEST_F(ConfirmedRollback, NamesTheFlagThatCutsOffClients) {
     const auto refuse = [](const Json::Value& /*body*/) -> Result<Json::Value> {
         return fail(ErrorKind::refused, "cut off", "CLIENT_ERRORS");
     };
-    EXPECT_EQ(start_rollback(refuse, {.yes = true}, terminal_).error().message,
-              "cut off; if that is intended, add --allow-client-errors");
+    EXPECT_EQ(message_with_flags(start_rollback(refuse, {.yes = true}, terminal_).error()),
+              "cut off; to go ahead anyway, use --allow-client-errors");
 }
 
 TEST_F(ConfirmedRollback, RepeatsARequestOnlyWithANewConfirmation) {

@@ -348,6 +348,10 @@ TEST_F(TopicRoutesTest, RecordsACreationOnlyIfItCreates) {
 }
 
 TEST_F(TopicRoutesTest, AltersWithPossibleLossOnlyIfAccepted) {
+    // A plan that cannot count the records still names the loss.
+    for (auto* agent : agents_) {
+        agent->unknown_keys.insert(std::to_underlying(kafka::ApiKey::list_offsets));
+    }
     kafka::Writer accepted;
     accepted.int32(0);
     accepted.compact_array(1);

@@ -24,7 +24,7 @@ class DeclaredRights : public DeclaredObjects {
 
 TEST_F(DeclaredRights, ANameThatMatchesNothingIsRefusedUnlessKafkaHasItAlready) {
     const auto text = user_with("operations: read, topics: [pay, 'a,b']") +
-                      "\nquotas: [{user: 'shop ', producer_byte_rate: 1024}]";
+                      "\nquotas: [{user: 'shop ', limits: {producer_byte_rate: 1024}}]";
     declare(text);
     EXPECT_THAT(report_.refused, ElementsAre(HasSubstr("no topic can be named 'a,b'"),
                                              HasSubstr("no user can be named 'shop '")));

@@ -19,7 +19,7 @@ export const resetOffsets = (group: string): Change => ({
     { name: "to", label: "Reset to", choices: ["earliest", "latest", "offset", "shift", "timestamp"] },
     { name: "number", member: "value", label: "Offset or shift", type: "number" },
     { name: "time", label: "Timestamp in local time", type: "datetime-local" },
-    { name: "topics", label: "Topics", hint: "all, or orders:0,2" },
+    { name: "topics", label: "Topics", hint: "empty for all topics, or orders:0,2" },
   ],
   plan: async ({ to, number, time, topics }) => {
     const takesNumber = to === "offset" || to === "shift";
