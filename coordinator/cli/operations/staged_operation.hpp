@@ -5,6 +5,7 @@
 
 #include "common/base/result.hpp"
 #include "coordinator/cli/client/cluster_choice.hpp"
+#include "coordinator/cli/output/terminal.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 
 namespace ballast::cli {

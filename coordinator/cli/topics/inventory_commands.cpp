@@ -17,6 +17,7 @@
 #include "coordinator/host/client/document_file.hpp"
 #include "coordinator/import/export_file.hpp"
 #include "coordinator/inventory/inventory_json.hpp"
+#include "coordinator/preview/plan_previews.hpp"
 
 namespace ballast::cli {
 namespace {

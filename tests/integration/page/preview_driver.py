@@ -83,9 +83,8 @@ class PreviewDriver(ConsoleDriver):
             self.assertEqual(normalized(shown), normalized(printed))
             for lines in (shown, printed):
                 self.assertRegex(" ".join(" ".join(lines).split()), "(?i)" + says)
-            self.assertNotRegex(
-                re.sub(r"`.*?`|ballast [^;]*", "", " ".join(shown)), r"(^|\s)(--|/)[a-z_-]+(:|\s|$)"
-            )
+            without_commands = re.sub(r"`.*?`|(ballast|\./quickstart) [^;]*", "", " ".join(shown))
+            self.assertNotRegex(without_commands, r"(^|\s)(--|/)[a-z_-]+(:|\s|$)")
             offers = self.browser.run(SCOPE + "return !!scope.querySelector('.preview > form')")
             is_refused = any(line.startswith("refused: ") for line in normalized(shown))
             self.assertEqual((is_refused, offers), (variant == "refused", variant.startswith("harm")), shown)
