@@ -43,9 +43,12 @@ class Previews(PreviewDriver):
         text = self.text("pre")
         key, value = assignment.split("=")
         if key.startswith("kafka.config."):
-            text = re.sub(r"config: \{", f"config: {{{key.split('.', 2)[2]}: {value}, ", text, count=1)
+            # The map is written as {} while it is empty, and with one key on each line after that.
+            setting = f"  config:\n    {key.split('.', 2)[2]}: {value}"
+            text = re.sub(r"(?m)^  config:( \{\})?$", setting, text, count=1)
         else:
             text = re.sub(rf"(?m)^(  {key.split('.')[1]}: ).*", rf"\g<1>{value}", text, count=1)
+        self.assertNotEqual(text, self.text("pre"))
         command = f"apply --set {assignment}"
         self.compare(variant, says, CONFIGURATION, "Change configuration", command, document=text)
 
