@@ -53,7 +53,8 @@ class Facts(KeyboardDriver):
         self.see(re.escape(f"old-{NEEDLE}"))
         self.assertEqual(set(self.marks()), {NEEDLE})
         ballast("quota set", f"--client=new-{NEEDLE}", "producer_byte_rate=1048576")
-        self.see(f"new-{re.escape(NEEDLE)}.*old-needle")
+        # Kafka logs four entries for a quota, and the last one can reach the log after the others.
+        self.see(f"CONTROLLER_MUTATION quota for client-id new-{re.escape(NEEDLE)}.*old-needle")
         found = ballast("logs kafka-0 -o json", f"--grep={re.escape(NEEDLE)}").splitlines()
         rows = "return document.querySelectorAll('#page tbody tr').length === arguments[0]"
         self.browser.wait("each match once", rows, len(found), limit=10)
