@@ -96,10 +96,8 @@ TEST(Disks, AStaleReplicaLeadsOnlyOnceEveryOfflineOneIsGivenUp) {
     // kafka-0 falls behind, kafka-1 and kafka-2 stay eligible, and the ISR is empty.
     cluster.expect(0, "node", {"stop", "kafka-0", "--force"});
     ASSERT_EQ(produce(cluster.bootstrap(), "orders", "b", 20).size(), 20U);
-    EXPECT_THAT(
-        cluster.expect(0, "node", {"stop", "kafka-1", "--force"}),
-        HasSubstr(
-            "warning: stopping kafka-1 although `ballast may-stop` reports that it is not safe"));
+    EXPECT_THAT(cluster.expect(4, "node", {"stop", "kafka-1"}), HasSubstr("UNDER_MIN_ISR"));
+    cluster.expect(0, "node", {"stop", "kafka-1", "--force"});
     cluster.expect(0, "node", {"stop", "kafka-2", "--force"});
     cluster.expect(0, "node", {"start", "kafka-0"});
 
