@@ -153,9 +153,23 @@ PodRollStep report_outdated(const PodRollFacts& facts, const std::string& rest,
     return {.notice = outdated_notice(facts.outdated, rest, std::move(next_step), outlook)};
 }
 
+bool is_window_closed(const PodRollFacts& facts) {
+    return facts.window && !facts.window->is_open(facts.now);
+}
+
+// Empty if the window is open, or if a pod needs a repair.
+std::optional<PodRollStep> wait_for_window(const PodRollFacts& facts) {
+    if (!facts.window || !is_window_closed(facts) || !pods_to_repair(facts).empty()) {
+        return std::nullopt;
+    }
+    return report_outdated(
+        facts, fmt::format(" until the maintenance window {} UTC", facts.window->text()),
+        kRollByHand, scheduled);
+}
+
 // NOLINTNEXTLINE(misc-no-recursion): each call has fewer roles
 PodRollStep begin_roll(const PodRollFacts& facts) {
-    const bool is_closed = facts.window && !facts.window->is_open(facts.now);
+    const bool is_closed = is_window_closed(facts);
     const auto broken = is_closed ? pods_to_repair(facts) : std::vector<std::string>();
     auto request = roll_request(facts, broken.empty() ? facts.outdated : broken);
     if (const auto* const last = last_chart_roll(facts.book); last != nullptr &&
@@ -192,10 +206,8 @@ PodRollStep begin_roll(const PodRollFacts& facts) {
             facts, ", and are replaced once that is safe: " + plan.refused.front().message,
             "run `ballast health`", retried);
     }
-    if (is_closed && broken.empty()) {
-        return report_outdated(
-            facts, fmt::format(" until the maintenance window {} UTC", facts.window->text()),
-            kRollByHand, scheduled);
+    if (auto waiting = wait_for_window(facts)) {
+        return *std::move(waiting);
     }
     auto step = report_outdated(facts, ", and their roll is about to start", "", retried);
     step.begin = std::move(request);
@@ -230,6 +242,10 @@ PodRollStep plan_pod_roll(const PodRollFacts& facts) {
         return {};
     }
     if (active != nullptr) {
+        // Another operation may never end by itself, and Helm need not wait for it.
+        if (auto waiting = is_chart_roll(active) ? std::nullopt : wait_for_window(facts)) {
+            return *std::move(waiting);
+        }
         return report_outdated(
             facts,
             fmt::format(is_chart_roll(active) ? fmt::runtime(", and {} is replacing them")

@@ -131,6 +131,15 @@ TEST_F(PodRoll, WaitsForTheWindowButGoesOnAfterIt) {
     EXPECT_EQ(step().cancel, "");
 }
 
+TEST_F(PodRoll, IsScheduledWhileTheWindowIsClosedAlthoughAnotherOperationIsUnfinished) {
+    begin().by = "alice";
+    EXPECT_THAT(status(), AllOf(HasSubstr("progressing: "), HasSubstr("wait for roll-1")));
+    close_window();
+    EXPECT_THAT(status(), AllOf(HasSubstr("scheduled: "), HasSubstr("Sat 02:00-05:00")));
+    create_pod("kafka-1", "old", kSidecarFails);
+    EXPECT_THAT(status(), HasSubstr("progressing: ")) << "a repair does not wait for the window";
+}
+
 TEST_F(PodRoll, WaitsForTheConfigurationAndForASafeCluster) {
     is_config_applied_ = false;
     EXPECT_THAT(status(), HasSubstr("the chart's other changes"));
