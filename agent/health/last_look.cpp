@@ -6,8 +6,43 @@
 #include <utility>
 
 #include "common/base/plural.hpp"
+#include "common/kafka/canary_topic_name.hpp"
 
 namespace ballast::agent {
+namespace {
+
+constexpr std::chrono::milliseconds kLookLimit{1000};
+
+// The canary's gauges are read together with the broker's, so that both tell of the same moment.
+boost::asio::awaitable<Result<BrokerFigures>> read_without_canary(jmx::JmxClient& client) {
+    CO_TRY(auto names, co_await client.query_names(
+                           fmt::format("kafka.cluster:type=Partition,name=*MinIsr,topic={},*",
+                                       kafka::kCanaryTopic),
+                           kLookLimit));
+    auto requests = broker_requests();
+    const auto first = requests.size();
+    for (const auto& name : names) {
+        requests.push_back({.name = name, .attributes = {"Value"}});
+    }
+    CO_TRY(const auto readings, co_await client.read(std::move(requests), kLookLimit));
+    co_return without_partitions(broker_figures(readings), names,
+                                 std::span(readings).subspan(first));
+}
+
+}  // namespace
+
+BrokerFigures without_partitions(BrokerFigures broker, std::span<const jmx::ObjectName> gauges,
+                                 std::span<const jmx::BeanReading> readings) {
+    for (std::size_t i = 0; i < gauges.size(); ++i) {
+        auto& count = gauges[i].canonical.contains("name=AtMinIsr") ? broker.at_min_isr
+                                                                    : broker.under_min_isr;
+        if (count > 0 && std::ranges::count(readings[i].attributes, jmx::Value{std::int64_t{1}},
+                                            &jmx::Attribute::value) > 0) {
+            --*count;
+        }
+    }
+    return broker;
+}
 
 Result<void> may_leave(const BrokerFigures& broker) {
     const auto at = broker.at_min_isr.value_or(0);
@@ -36,12 +71,18 @@ Result<void> may_leave(const EnsembleFacts& ensemble) {
 
 boost::asio::awaitable<Result<void>> last_look(boost::asio::any_io_executor executor,
                                                jmx::JmxTarget jvm) {
-    constexpr std::chrono::milliseconds kLimit{1000};
     constexpr std::chrono::milliseconds kGoodbye{100};
     jmx::JmxClient client(std::move(executor), std::move(jvm));
-    const auto readings = co_await client.read(broker_requests(), kLimit);
+    const auto readings = co_await client.read(broker_requests(), kLookLimit);
+    auto verdict = readings ? may_leave(broker_figures(*readings)) : Result<void>{};
+    if (!verdict) {
+        if (const auto others = co_await read_without_canary(client);
+            others && others->at_min_isr && others->under_min_isr) {
+            verdict = may_leave(*others);
+        }
+    }
     co_await client.close(kGoodbye);
-    co_return readings ? may_leave(broker_figures(*readings)) : Result<void>{};
+    co_return verdict;
 }
 
 }  // namespace ballast::agent

@@ -12,6 +12,11 @@
 
 namespace ballast::agent {
 
+// Takes the partitions with these AtMinIsr and UnderMinIsr gauges out of the broker's counts. There
+// is one reading for each gauge. Pure.
+BrokerFigures without_partitions(BrokerFigures broker, std::span<const jmx::ObjectName> gauges,
+                                 std::span<const jmx::BeanReading> readings);
+
 // Refused (code NO_REPLICA_TO_SPARE) where the broker leads partitions that would fall under their
 // min ISR without it. What is not known forbids nothing: the coordinator has judged already, and a
 // broker that answers nobody may need its restart. Pure.
@@ -21,7 +26,8 @@ Result<void> may_leave(const BrokerFigures& broker);
 // majority. One that does not answer counts as down. Pure.
 Result<void> may_leave(const EnsembleFacts& ensemble);
 
-// Asks the broker, for a second at most. Errors: of may_leave().
+// Asks the broker, for about 3 s at most. The canary's partitions do not count.
+// Errors: of may_leave().
 boost::asio::awaitable<Result<void>> last_look(boost::asio::any_io_executor executor,
                                                jmx::JmxTarget jvm);
 

@@ -24,7 +24,8 @@ bool purpose_allows(OwnPurpose purpose, const ConfigResource& resource,
         case OwnPurpose::journaled:
             return is_broker;
         case OwnPurpose::canary:
-            break;
+            return resource.type == ResourceType::topic && resource.name == kCanaryTopic &&
+                   change.name == "min.insync.replicas";
     }
     return false;
 }
@@ -71,8 +72,11 @@ Result<std::string> approve_own(OwnPurpose purpose, const DeleteTopics& request)
 }
 
 Result<std::string> approve_own(OwnPurpose purpose, const AlterPartitionReassignments& request) {
-    return approved_if(purpose == OwnPurpose::journaled,
-                       encode_alter_partition_reassignments(request));
+    const bool is_canary = std::ranges::all_of(
+        request.topics, [](const auto& topic) { return topic.name == kCanaryTopic; });
+    return approved_if(
+        purpose == OwnPurpose::journaled || (purpose == OwnPurpose::canary && is_canary),
+        encode_alter_partition_reassignments(request));
 }
 
 }  // namespace ballast::kafka

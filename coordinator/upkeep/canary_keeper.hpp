@@ -1,4 +1,5 @@
-// Sends the probes that canary_watch.hpp asks for, unless `canary.enabled` is false.
+// Sends the probes that canary_watch.hpp asks for, unless `canary.enabled` is false, and
+// keeps the topic on the cluster's brokers.
 #pragma once
 
 #include "coordinator/operations/journal/operation_book.hpp"

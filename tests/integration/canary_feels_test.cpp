@@ -7,6 +7,7 @@
 #include "common/base/json.hpp"
 #include "common/judge/judge.hpp"
 #include "common/judge/witnessed_client.hpp"
+#include "common/kafka/canary_topic_name.hpp"
 #include "tests/integration/support/fault_fixture.hpp"
 
 namespace ballast::test {
@@ -137,6 +138,17 @@ TEST_F(CanaryFeels, AgentsHaveOneThatGoesOnWithoutItsBrokerAndEndsByItself) {
     for (const auto* node : {"kafka-0", "kafka-1", "kafka-2"}) {
         EXPECT_TRUE(eventually([&] { return canary(node).isNull(); })) << node;
     }
+}
+
+TEST_F(CanaryFeels, ItsTopicAtMinIsrDoesNotBlockARestart) {
+    const auto altered =
+        cluster().ballast("kafka", {"configs", "--alter", "--topic", kafka::kCanaryTopic,
+                                    "--add-config", "min.insync.replicas=3"});
+    ASSERT_EQ(altered.exit_code, 0) << altered.out << altered.err;
+    const auto pid = cluster().node("kafka-0")["pid"].asInt();
+    const auto rolled = cluster().ballast("roll", {"--role", "kafka", "--wait"}, Seconds{300});
+    EXPECT_EQ(rolled.exit_code, 0) << rolled.out << rolled.err;
+    EXPECT_NE(cluster().node("kafka-0")["pid"].asInt(), pid);
 }
 
 }  // namespace

@@ -84,7 +84,6 @@ class TopicClient {
     }
     Outcomes remove(std::span<const guard::Approved<guard::TopicDeletion>> deletions);
     Result<void> remove(const guard::Approved<guard::TopicDeletion>& deletion);
-    Result<void> remove_canary();
 
     // Until each broker that answers lists the topic, with a leader for every partition, or none of
     // them does (not `wanted`). False: not within `patience`.

@@ -4,10 +4,8 @@
 #include <algorithm>
 
 #include "common/base/clock.hpp"
-#include "common/kafka/canary_topic_name.hpp"
 #include "common/kafka/create_partitions.hpp"
 #include "common/kafka/delete_topics.hpp"
-#include "common/kafka/own_changes.hpp"
 #include "coordinator/admin/topics/topic_client.hpp"
 
 namespace ballast {
@@ -190,15 +188,6 @@ Outcomes TopicClient::remove(std::span<const guard::Approved<guard::TopicDeletio
 
 Result<void> TopicClient::remove(const guard::Approved<guard::TopicDeletion>& deletion) {
     return remove(std::span(&deletion, 1)).front();
-}
-
-Result<void> TopicClient::remove_canary() {
-    TRY(auto body,
-        approve_own(kafka::OwnPurpose::canary,
-                    kafka::DeleteTopics{.names = {kafka::kCanaryTopic}, .timeout = for_broker()}));
-    return change(Deed::remove, {kafka::kCanaryTopic},
-                  deletion_request(kafka::kCanaryTopic, std::move(body)))
-        .front();
 }
 
 }  // namespace ballast

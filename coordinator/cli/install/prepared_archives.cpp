@@ -15,7 +15,7 @@
 namespace ballast::cli {
 namespace {
 
-// Without Ballast's own topic, which is made anew for the brokers that stay.
+// The coordinator moves the canary's replicas once their brokers are gone.
 std::vector<std::string> partitions_outside(const std::vector<int>& staying,
                                             const std::vector<kafka::Topic>& topics) {
     std::vector<std::string> names;
@@ -83,10 +83,7 @@ Result<void> release_brokers(const ClusterFolder& folder, const document::Docume
                                 count, join(names, ", "), count > kListed ? " ..." : "",
                                 after.kafka.replicas));
     }
-    const auto removed = std::ranges::count(topics, kafka::kCanaryTopic, &kafka::Topic::name) != 0
-                             ? client.remove_canary()
-                             : Result<void>();
-    return !removed && removed.error().kind == ErrorKind::refused ? Result<void>() : removed;
+    return {};
 }
 
 }  // namespace ballast::cli

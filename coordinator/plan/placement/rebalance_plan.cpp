@@ -19,8 +19,7 @@
 namespace ballast::coordinator {
 namespace {
 
-// The agents give the canary a replica on up to three brokers, so it may have more than remain. A
-// scale-in then deletes it, and they create it again.
+// The canary may have more replicas than brokers remain. canary_repair.hpp drops those later.
 using kafka::is_canary_partition;
 
 Blocker blocker(const char* code, std::string message, std::string node = {}) {

@@ -10,8 +10,6 @@
 #include "common/document/members.hpp"
 #include "common/document/pools.hpp"
 #include "common/kafka/broker_registrations.hpp"
-#include "common/kafka/canary_topic_name.hpp"
-#include "coordinator/admin/topics/topic_client.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/placement/rack_coverage.hpp"
 #include "coordinator/platform/hosts/host_nodes.hpp"
@@ -73,35 +71,11 @@ Result<ActionReport> stop_nodes(const ActionContext& context, const Operation& /
     return until_gone(context, action, &Instances::running);
 }
 
-// The agents can give a drained broker new canary replicas until it stops.
-bool has_stranded_canary(const ActionContext& context) {
-    const auto& table = context.view.kafka.partitions;
-    const auto members = ids_of(context.document, Role::kafka);
-    for (const auto& topic : table.topics()) {
-        for (std::size_t i = 0; topic.name == kafka::kCanaryTopic && i < topic.count; ++i) {
-            if (!std::ranges::all_of(table.replicas(topic.first + i), [&](BrokerIndex broker) {
-                    return std::ranges::binary_search(members, table.brokers()[broker]);
-                })) {
-                return true;
-            }
-        }
-    }
-    return false;
-}
-
 Result<ActionReport> remove_nodes(const ActionContext& context, const Operation& operation,
                                   const Action& action) {
     TRY_VOID(for_each_node(action, [&](const std::string& name) {
         return context.platform.remove_node(name, operation.staged->goal.purge);
     }));
-    if (has_stranded_canary(context)) {  // The remaining agents create the topic again.
-        const auto removed = TopicClient(broker_agents(context.cluster), {}).remove_canary();
-        // Kafka refuses it for good with delete.topic.enable=false, and the topic harms nobody.
-        if (!removed && removed.error().kind != ErrorKind::not_found &&
-            removed.error().kind != ErrorKind::refused) {
-            return std::unexpected(removed.error());
-        }
-    }
     return until_gone(context, action, &Instances::present);
 }
 

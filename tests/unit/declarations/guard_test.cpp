@@ -155,6 +155,12 @@ TEST(Guard, GivesOwnChangesOnlyNarrowApprovals) {
         EXPECT_EQ(
             approve_own(purpose, kafka::DeleteTopics{.names = {kafka::kCanaryTopic}}).has_value(),
             purpose == canary);
+        EXPECT_FALSE(approve_own(purpose, of_topic("min.insync.replicas")));
+        EXPECT_EQ(approve_own(purpose,
+                              kafka::AlterPartitionReassignments{
+                                  .topics = {{kafka::kCanaryTopic, {}}, {"a", {}}}})
+                      .has_value(),
+                  purpose == journaled);
     }
 }
 

@@ -22,6 +22,26 @@ TEST(LastLook, KeepsOneWithoutAReplicaToSpare) {
     }
 }
 
+TEST(LastLook, LeavesOutOnlyThePartitionsWhoseGaugesAreSet) {
+    std::vector<jmx::ObjectName> gauges;
+    for (const std::string name : {"AtMinIsr", "UnderMinIsr", "AtMinIsr", "AtMinIsr"}) {
+        gauges.push_back(
+            jmx::parse_object_name("kafka.cluster:type=Partition,name=" + name).value());
+    }
+    const auto reading = [](std::int64_t value) {
+        return jmx::BeanReading{.attributes = {{"Value", {}, {value}}}, .error = {}};
+    };
+    const std::vector readings{reading(1), reading(1), reading(0), jmx::BeanReading{}};
+    EXPECT_TRUE(
+        may_leave(without_partitions({.under_min_isr = 1, .at_min_isr = 1}, gauges, readings)));
+    EXPECT_FALSE(
+        may_leave(without_partitions({.under_min_isr = 1, .at_min_isr = 2}, gauges, readings)));
+    EXPECT_FALSE(
+        may_leave(without_partitions({.under_min_isr = 0, .at_min_isr = 2}, gauges, readings)));
+    EXPECT_FALSE(
+        may_leave(without_partitions({.under_min_isr = 2, .at_min_isr = 0}, gauges, readings)));
+}
+
 EnsembleFacts others(int serving, int silent) {
     EnsembleFacts ensemble;
     for (int i = 0; i < serving + silent; ++i) {

@@ -1,3 +1,3 @@
 ballast_test(upkeep_test
-  SOURCES canary_watch_test.cpp former_brokers_test.cpp healing_test.cpp lost_users_test.cpp new_brokers_test.cpp pass_schedule_test.cpp settings_plan_test.cpp settings_repair_test.cpp slow_broker_healing_test.cpp stray_nodes_test.cpp removed_broker_departure_test.cpp
+  SOURCES canary_repair_test.cpp canary_watch_test.cpp former_brokers_test.cpp healing_test.cpp lost_users_test.cpp new_brokers_test.cpp pass_schedule_test.cpp settings_plan_test.cpp settings_repair_test.cpp slow_broker_healing_test.cpp stray_nodes_test.cpp removed_broker_departure_test.cpp
   DEPS ballast_coordinator_api ballast_coordinator_operations ballast_coordinator_store ballast_coordinator_upkeep_rules)
