@@ -86,7 +86,7 @@ super_user() {
   check "and removed" helm_waits upgrade
   kube delete pod --selector "$cluster,app.kubernetes.io/component=coordinator" >/dev/null
   check "a new coordinator does not let the earlier values bring it back" \
-    fails_with 'allow-less-security' helm_waits upgrade --set 'authorization.superUsers={leaver}'
+    fails_with 'confirmChange: \[less-security@' helm_waits upgrade --set 'authorization.superUsers={leaver}'
   check "the current values apply again" helm_waits upgrade
 }
 

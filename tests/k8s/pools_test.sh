@@ -21,7 +21,7 @@ pool=(--set 'kafka.replicas=0,operations.throttle=400KB/s'
   --set-json "kafka.pools=[$large, {\"name\": \"old\", \"firstId\": 10, \"replicas\": 0, \"storage\": {\"size\": \"2Gi\"}}]")
 
 released() {
-  local processes password
+  local before processes password
   install_release_of 487a5672 4.4.0
   check "the released cluster is ready" ready
   # shellcheck disable=SC2016  # for the shell in the pod
@@ -29,13 +29,19 @@ released() {
     sh -ec 'for i in $(seq 24); do ballast topic create "topic-$i" --partitions 1; done'
   check "and a user" ballast user create billing
   password=$(password_of billing)
-  processes=$(jvms)
+  before=$(node_uids)
+  processes=$(jvms | grep controller)
   check "Helm 4 upgrades the chart" helm_waits upgrade
+  check "its roll has replaced the brokers' pods" prints '^3$' replaced_since "$before"
+  check "but has not restarted the only controller" test "$processes" = "$(jvms | grep controller)"
+  before=$(node_uids)
+  processes=$(jvms)
   check "a rollback to the released chart succeeds" in_node helm rollback demo 1 --wait
   check "and its coordinator finds the cluster healthy" settled
   check "the next upgrade switches to server-side apply" helm_waits upgrade --server-side=true
   check "the user has the same password" test "$password" = "$(password_of billing)"
-  check "no JVM has restarted" test "$(wc -l <<<"$processes") $processes" = "4 $(jvms)"
+  check "no further pod was replaced" test "$before" = "$(node_uids)"
+  check "no JVM has restarted since the roll" test "$(wc -l <<<"$processes") $processes" = "4 $(jvms)"
 }
 
 brokers() {
