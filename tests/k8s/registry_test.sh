@@ -43,7 +43,8 @@ selected_architectures() {
 
 keeps_own_affinity() {
   local term='{"matchExpressions": [{"key": "own-label", "operator": "Exists"}]}' rendered
-  rendered=$(from_registry template demo ballast --show-only templates/coordinator.yaml --set 'image.architecture={amd64,arm64}' \
+  rendered=$(from_registry template demo ballast --show-only templates/coordinator.yaml \
+    --set 'kafka.version=4.4.0,image.architecture={amd64,arm64}' \
     --set-json "coordinator.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms=[$term,$term]")
   [ "$(grep -oE 'own-label|arm64' <<<"$rendered" | xargs)" = 'own-label arm64 own-label arm64' ]
 }
