@@ -118,6 +118,19 @@ BrokerFigures broker_figures(std::span<const jmx::BeanReading> readings) {
     return out;
 }
 
+BrokerFigures without_partitions(BrokerFigures broker, std::span<const jmx::ObjectName> gauges,
+                                 std::span<const jmx::BeanReading> readings) {
+    for (std::size_t i = 0; i < gauges.size(); ++i) {
+        const auto* const name = gauges[i].find("name");
+        auto& count =
+            name != nullptr && *name == "AtMinIsr" ? broker.at_min_isr : broker.under_min_isr;
+        if (count && *count > 0 && value_of<std::int64_t>(readings, i, "Value") == 1) {
+            --*count;
+        }
+    }
+    return broker;
+}
+
 std::vector<jmx::BeanRequest> gc_requests(std::vector<jmx::ObjectName> collectors) {
     std::vector<jmx::BeanRequest> out;
     for (auto& name : collectors) {

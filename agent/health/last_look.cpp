@@ -31,19 +31,6 @@ boost::asio::awaitable<Result<BrokerFigures>> read_without_canary(jmx::JmxClient
 
 }  // namespace
 
-BrokerFigures without_partitions(BrokerFigures broker, std::span<const jmx::ObjectName> gauges,
-                                 std::span<const jmx::BeanReading> readings) {
-    for (std::size_t i = 0; i < gauges.size(); ++i) {
-        auto& count = gauges[i].canonical.contains("name=AtMinIsr") ? broker.at_min_isr
-                                                                    : broker.under_min_isr;
-        if (count > 0 && std::ranges::count(readings[i].attributes, jmx::Value{std::int64_t{1}},
-                                            &jmx::Attribute::value) > 0) {
-            --*count;
-        }
-    }
-    return broker;
-}
-
 Result<void> may_leave(const BrokerFigures& broker) {
     const auto at = broker.at_min_isr.value_or(0);
     const auto under = broker.under_min_isr.value_or(0);

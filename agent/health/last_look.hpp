@@ -12,11 +12,6 @@
 
 namespace ballast::agent {
 
-// Takes the partitions with these AtMinIsr and UnderMinIsr gauges out of the broker's counts. There
-// is one reading for each gauge. Pure.
-BrokerFigures without_partitions(BrokerFigures broker, std::span<const jmx::ObjectName> gauges,
-                                 std::span<const jmx::BeanReading> readings);
-
 // Refused (code NO_REPLICA_TO_SPARE) where the broker leads partitions that would fall under their
 // min ISR without it. What is not known forbids nothing: the coordinator has judged already, and a
 // broker that answers nobody may need its restart. Pure.

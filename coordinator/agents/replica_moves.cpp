@@ -5,6 +5,7 @@
 #include <span>
 
 #include "common/http/target.hpp"
+#include "common/kafka/canary_topic_name.hpp"
 #include "common/kafka/describe_log_dirs.hpp"
 #include "common/kafka/incremental_alter_configs.hpp"
 #include "common/kafka/metadata.hpp"
@@ -62,10 +63,11 @@ void add(const kafka::LogDir& directory, DiskUse& use) {
 }
 
 net::awaitable<Result<void>> alter(agent_api::Agent& agent, kafka::IncrementalAlterConfigs request,
-                                   milliseconds limit) {
+                                   milliseconds limit,
+                                   kafka::OwnPurpose purpose = kafka::OwnPurpose::throttle) {
     AskedBroker kafka(agent, BrokerChannel::Use::changes, limit);
     CO_TRY_VOID(co_await kafka.begin());
-    CO_TRY(const auto body, approve_own(kafka::OwnPurpose::throttle, request));
+    CO_TRY(const auto body, approve_own(purpose, request));
     CO_TRY(const auto results, co_await kafka.ask(ApiKey::incremental_alter_configs, body,
                                                   kafka::decode_incremental_alter_configs));
     for (const auto& result : results) {
@@ -107,6 +109,19 @@ Result<void> check_partitions(const std::vector<kafka::PartitionResult>& partiti
     return {};
 }
 
+net::awaitable<Result<void>> send_reassignment(agent_api::Agent& agent,
+                                               kafka::AlterPartitionReassignments request,
+                                               milliseconds limit, kafka::OwnPurpose purpose) {
+    AskedBroker kafka(agent, BrokerChannel::Use::changes, limit);
+    CO_TRY_VOID(co_await kafka.begin());
+    request.timeout = limit;
+    CO_TRY(const auto body, approve_own(purpose, request));
+    CO_TRY(const auto answer, co_await kafka.ask(ApiKey::alter_partition_reassignments, body,
+                                                 kafka::decode_alter_partition_reassignments));
+    CO_TRY_VOID(kafka::check_error(answer.error, answer.message));
+    co_return check_partitions(answer.partitions);
+}
+
 }  // namespace
 
 net::awaitable<Result<DiskUse>> read_disk_use(
@@ -129,14 +144,23 @@ net::awaitable<Result<DiskUse>> read_disk_use(
 net::awaitable<Result<void>> move_replicas(agent_api::Agent& agent,
                                            kafka::AlterPartitionReassignments request,
                                            milliseconds limit) {
-    AskedBroker kafka(agent, BrokerChannel::Use::changes, limit);
-    CO_TRY_VOID(co_await kafka.begin());
-    request.timeout = limit;
-    CO_TRY(const auto body, approve_own(kafka::OwnPurpose::journaled, request));
-    CO_TRY(const auto answer, co_await kafka.ask(ApiKey::alter_partition_reassignments, body,
-                                                 kafka::decode_alter_partition_reassignments));
-    CO_TRY_VOID(kafka::check_error(answer.error, answer.message));
-    co_return check_partitions(answer.partitions);
+    return send_reassignment(agent, std::move(request), limit, kafka::OwnPurpose::journaled);
+}
+
+net::awaitable<Result<void>> move_canary(
+    agent_api::Agent& agent, std::vector<kafka::AlterPartitionReassignments::Partition> moves,
+    std::optional<std::size_t> min_isr, milliseconds limit) {
+    if (min_isr) {
+        kafka::IncrementalAlterConfigs setting;
+        setting.resources.push_back(
+            {.resource = {kafka::ResourceType::topic, kafka::kCanaryTopic},
+             .changes = {change("min.insync.replicas", std::to_string(*min_isr))}});
+        CO_TRY_VOID(co_await alter(agent, std::move(setting), limit, kafka::OwnPurpose::canary));
+    }
+    kafka::AlterPartitionReassignments request;
+    request.topics.push_back({.name = kafka::kCanaryTopic, .partitions = std::move(moves)});
+    co_return co_await send_reassignment(agent, std::move(request), limit,
+                                         kafka::OwnPurpose::canary);
 }
 
 net::awaitable<Result<void>> move_on_disks(agent_api::Agent& agent,

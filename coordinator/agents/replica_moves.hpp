@@ -28,6 +28,11 @@ boost::asio::awaitable<Result<void>> move_replicas(agent_api::Agent& agent,
                                                    kafka::AlterPartitionReassignments request,
                                                    std::chrono::milliseconds limit);
 
+// The same for partitions of the canary's topic, which first gets this min ISR, if there is one.
+boost::asio::awaitable<Result<void>> move_canary(
+    agent_api::Agent& agent, std::vector<kafka::AlterPartitionReassignments::Partition> moves,
+    std::optional<std::size_t> min_isr, std::chrono::milliseconds limit);
+
 // Of the broker whose directories these are. Errors likewise.
 boost::asio::awaitable<Result<void>> move_on_disks(agent_api::Agent& agent,
                                                    std::vector<kafka::LogDirMoves> request,

@@ -10,10 +10,10 @@
 #include "common/base/json.hpp"
 #include "common/kafka/canary_topic_name.hpp"
 #include "common/kafka/elect_leaders.hpp"
-#include "common/kafka/own_changes.hpp"
 #include "common/net/blocking.hpp"
 #include "common/net/pause.hpp"
 #include "coordinator/agents/broker_channel.hpp"
+#include "coordinator/agents/replica_moves.hpp"
 #include "coordinator/operations/clients/client_check.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
@@ -51,70 +51,32 @@ boost::asio::awaitable<bool> ask_for_topic(agent_api::Agent& agent, bool is_only
     co_return answer.has_value();
 }
 
-constexpr std::chrono::seconds kRepairInKafka{5};
-constexpr kafka::CallLimit kRepairLimit{.time = 2 * kRepairInKafka};
-
-boost::asio::awaitable<Result<void>> set_canary_min_isr(kafka::Exchange& exchange,
-                                                        std::size_t min_isr) {
-    kafka::IncrementalAlterConfigs request;
-    request.resources.push_back(
-        {.resource = {kafka::ResourceType::topic, kafka::kCanaryTopic},
-         .changes = {{.name = "min.insync.replicas", .value = std::to_string(min_isr)}}});
-    CO_TRY(const auto body, approve_own(kafka::OwnPurpose::canary, request));
-    CO_TRY(const auto results,
-           co_await exchange.ask(kafka::ApiKey::incremental_alter_configs, body,
-                                 kafka::decode_incremental_alter_configs, kRepairLimit));
-    for (const auto& result : results) {
-        CO_TRY_VOID(kafka::check_error(result.error, result.message));
-    }
-    co_return Result<void>{};
-}
-
 // Each step can be repeated, and the plan is not empty until the last one has worked.
-boost::asio::awaitable<Result<void>> repair_canary(agent_api::Agent& agent, CanaryRepair repair) {
-    BrokerChannel channel(agent, BrokerChannel::Use::changes);
-    kafka::Exchange exchange(channel, "ballast-coordinator");
-    CO_TRY_VOID(co_await exchange.negotiate(kRepairLimit));
-    if (repair.min_isr) {
-        CO_TRY_VOID(co_await set_canary_min_isr(exchange, *repair.min_isr));
-    }
-    kafka::AlterPartitionReassignments request{.timeout = kRepairInKafka, .topics = {}};
-    request.topics.push_back({.name = kafka::kCanaryTopic, .partitions = std::move(repair.moves)});
-    CO_TRY(const auto body, approve_own(kafka::OwnPurpose::canary, request));
-    CO_TRY(const auto moved,
-           co_await exchange.ask(kafka::ApiKey::alter_partition_reassignments, body,
-                                 kafka::decode_alter_partition_reassignments, kRepairLimit));
-    CO_TRY_VOID(kafka::check_error(moved.error, moved.message));
-    if (!repair.leaderless.empty()) {
-        const kafka::ElectLeaders election{
-            .type = kafka::ElectionType::unclean,
-            .topics = std::vector{kafka::TopicPartitions{kafka::kCanaryTopic, repair.leaderless}},
-            .timeout = kRepairInKafka};
-        CO_TRY(const auto elected,
-               co_await exchange.ask(kafka::ApiKey::elect_leaders,
-                                     kafka::encode_elect_leaders(election),
-                                     kafka::decode_elect_leaders, kRepairLimit));
-        CO_TRY_VOID(kafka::check_error(elected.error, {}));
-    }
-    for (const auto& partition : moved.partitions) {
-        CO_TRY_VOID(kafka::check_error(partition.error, partition.message));
-    }
-    co_return Result<void>{};
-}
-
-// Returns the pause before the next look.
-boost::asio::awaitable<std::chrono::seconds> leave_removed_brokers(ViewKeeper& views) {
-    using namespace std::chrono_literals;
+boost::asio::awaitable<Result<void>> repair_canary(ViewKeeper& views, CanaryRepair repair) {
+    constexpr std::chrono::seconds kInKafka{5};
+    constexpr kafka::CallLimit kLimit{.time = 2 * kInKafka};
     const auto& view = views.view();
-    auto repair = plan_canary_repair(view);
     const auto* const controller =
         needs_zookeeper(view) ? find_broker(view, view.kafka.controller.value_or(-1)) : nullptr;
     auto* const agent = views.agent(controller == nullptr ? view.kafka.from : controller->name);
-    if (repair.moves.empty() || agent == nullptr) {
-        co_return 0s;
+    if (agent == nullptr) {
+        co_return fail(ErrorKind::unreachable, "no broker's agent is known");
     }
-    const auto repaired = co_await repair_canary(*agent, std::move(repair));
-    co_return repaired ? 15s : 60s;
+    CO_TRY_VOID(co_await move_canary(*agent, std::move(repair.moves), repair.min_isr, kLimit.time));
+    if (repair.leaderless.empty()) {
+        co_return Result<void>{};
+    }
+    BrokerChannel channel(*agent, BrokerChannel::Use::changes);
+    kafka::Exchange exchange(channel, "ballast-coordinator");
+    CO_TRY_VOID(co_await exchange.negotiate(kLimit));
+    const kafka::ElectLeaders election{
+        .type = kafka::ElectionType::unclean,
+        .topics = std::vector{kafka::TopicPartitions{kafka::kCanaryTopic, repair.leaderless}},
+        .timeout = kInKafka};
+    CO_TRY(const auto elected, co_await exchange.ask(kafka::ApiKey::elect_leaders,
+                                                     kafka::encode_elect_leaders(election),
+                                                     kafka::decode_elect_leaders, kLimit));
+    co_return kafka::check_error(elected.error, {});
 }
 
 }  // namespace
@@ -128,6 +90,7 @@ boost::asio::awaitable<void> keep_canary(UpkeepParts upkeep, const OperationBook
     SteadyTime next_reading{};
     SteadyTime next_topic{};
     SteadyTime next_repair{};
+    bool has_repair_failed = false;
     std::size_t attempts = 0;
     std::vector<Notice> told;
     for (;;) {
@@ -141,9 +104,16 @@ boost::asio::awaitable<void> keep_canary(UpkeepParts upkeep, const OperationBook
             }
         }
         // Operations use the topic even if the probes are disabled.
-        if (upkeep.clock.steady() >= next_repair) {
-            const auto pause = co_await leave_removed_brokers(upkeep.views);
-            next_repair = upkeep.clock.steady() + pause;
+        if (auto repair = plan_canary_repair(upkeep.views.view());
+            !repair.moves.empty() && upkeep.clock.steady() >= next_repair) {
+            const auto repaired = co_await repair_canary(upkeep.views, std::move(repair));
+            next_repair = upkeep.clock.steady() + (repaired ? 15s : 60s);
+            if (!std::exchange(has_repair_failed, !repaired) && !repaired) {
+                upkeep.tell(
+                    fmt::format("{} still has replicas on a removed broker ({}); the coordinator "
+                                "keeps trying to move them",
+                                kafka::kCanaryTopic, repaired.error().message));
+            }
         }
         const auto& view = upkeep.views.view();
         if (!is_enabled || view.agentless) {

@@ -70,7 +70,7 @@ CALLS = [
       for purpose, files in [
           ("throttle", "coordinator/agents/replica_moves"),
           ("cordon", "coordinator/reconcile/actions/cordon_actions"),
-          ("canary", "agent/canary/canary_topic|coordinator/(platform/attached/direct_canary|upkeep/canary_keeper)"),
+          ("canary", "agent/canary/canary_topic|coordinator/(platform/attached/direct_canary|agents/replica_moves)"),
           ("log_level", "coordinator/admin/support/broker_loggers"),
           ("certificate_reload", "agent/watch/listener_renewal"),
           ("journaled", "coordinator/agents/(broker_settings|replica_moves)|agent/relay/quorum_settings"),

@@ -111,7 +111,7 @@ Result<int> run_nodes_prepare(const Reader& read, const ClusterChoice& choice, T
                                            .output = read.text("output").value_or(""),
                                            .name = choice.name,
                                            .dir = choice.dir,
-                                           .check_empty = release_brokers,
+                                           .check_empty = check_brokers_empty,
                                            .in_force = ask_in_force,
                                            .confirm = confirm,
                                            .generation = read.integer("generation").value_or(0),

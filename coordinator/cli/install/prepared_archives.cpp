@@ -68,7 +68,7 @@ Json::Value bundles_result(const PreparedMachines& made) {
     return out;
 }
 
-Result<void> release_brokers(const ClusterFolder& folder, const document::Document& after) {
+Result<void> check_brokers_empty(const ClusterFolder& folder, const document::Document& after) {
     constexpr std::size_t kListed = 5;
     TRY(const auto cluster, direct_cluster({.name = {}, .dir = folder.root}));
     TopicClient client(broker_agents(cluster), {});

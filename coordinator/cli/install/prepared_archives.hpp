@@ -16,6 +16,6 @@ Json::Value bundles_result(const PreparedMachines& made);
 
 // Whether the brokers that it has not may go, which is asked before anything is written; the
 // machine of each looks again. Errors: refused.
-Result<void> release_brokers(const ClusterFolder& folder, const document::Document& after);
+Result<void> check_brokers_empty(const ClusterFolder& folder, const document::Document& after);
 
 }  // namespace ballast::cli

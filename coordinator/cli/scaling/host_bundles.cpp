@@ -79,7 +79,7 @@ Result<void> write_bundles(const Json::Value& goal, const Placement& placement,
                                             return kafka::ask_metadata(exchange, {}, limit);
                                         }));
     if (wanted.kafka.replicas < present.kafka.replicas) {
-        TRY_VOID(release_brokers(folder, wanted));
+        TRY_VOID(check_brokers_empty(folder, wanted));
     }
     TRY(const auto made,
         prepare_machines({.hosts = placement.hosts.empty() ? folder.hosts() : placement.hosts,
