@@ -208,7 +208,7 @@ int interrupt_recoveries() {
 // Interrupts a switch to TLS at every third second, in both KRaft modes, and then asks for the
 // opposite of what the cluster has.
 int interrupt_tls_switches() {
-    constexpr int kSeconds = 180;
+    constexpr int kSeconds = 330;
     Counts counts;
     std::uint64_t histories = 0;
     int failures = 0;
