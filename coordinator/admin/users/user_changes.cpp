@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "common/base/json.hpp"
+#include "common/base/json_null.hpp"
 #include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "common/document/principals.hpp"
@@ -111,6 +112,7 @@ Result<bool> has_issued_credentials(const AdminCluster& cluster, const document:
 Result<AdminAnswer> serve_user_create(const AdminCluster& cluster, const AdminRequest& request) {
     const JsonView body(request.body);
     TRY_VOID(body.only({"name", "accept_less_security"}));
+    TRY_VOID(refuse_nulls(request.body));
     TRY(const auto name, body.string("name"));
     TRY(const auto document, cluster.document());
     UserCommand command{.change = {.user = name},
@@ -130,6 +132,7 @@ Result<AdminAnswer> serve_user_create(const AdminCluster& cluster, const AdminRe
 Result<AdminAnswer> serve_user_rotate(const AdminCluster& cluster, const AdminRequest& request) {
     const JsonView body(request.body);
     TRY_VOID(body.only({"name", "revoke", "certificate_only"}));
+    TRY_VOID(refuse_nulls(request.body));
     TRY(const auto name, body.string("name"));
     TRY(const bool revokes, body.boolean_or("revoke", false));
     TRY(const auto document, cluster.document());
@@ -178,6 +181,7 @@ Result<AdminAnswer> serve_user_rotate(const AdminCluster& cluster, const AdminRe
 Result<AdminAnswer> plan_user_delete(const AdminCluster& cluster, const AdminRequest& request) {
     const JsonView body(request.body);
     TRY_VOID(body.only({"name", "keep_acls"}));
+    TRY_VOID(refuse_nulls(request.body));
     TRY(const auto name, body.string("name"));
     TRY(const bool keeps_acls, body.boolean_or("keep_acls", false));
     TRY_VOID(check_user_not_declared(cluster.folder, name));

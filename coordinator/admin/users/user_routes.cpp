@@ -65,9 +65,9 @@ std::vector<AdminRoute> user_routes() {
     using coordinator::ParameterType;
     constexpr std::size_t kLargestImport = std::size_t{4} << 20U;
 
-    auto rotate =
-        admin_route("POST", "/v1/users/rotate", serve_user_rotate, "rotateUser",
-                    "Issue a new password and certificate for a user", "UserChange", "UserRequest");
+    auto rotate = admin_route("POST", "/v1/users/rotate", serve_user_rotate, "rotateUser",
+                              "Issue a new password and certificate for a user", "UserChange",
+                              "UserRotation");
     rotate.api.refusals.push_back(404);
 
     auto remove =

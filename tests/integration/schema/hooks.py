@@ -18,9 +18,11 @@ TOLERATES_NULL = (
     "/scan",
     "/start",
     "/stop",
+    "/stop-reservations",
     "/support-bundles",
     "/tokens",
     "/topics",
+    "/{topic}/delete",
 )
 
 
@@ -49,6 +51,11 @@ def filter_case(_context, case):
     query = case.query or {}
     if case.path == "/v1/may-stop" and query.keys() & {"node", "rack"}:
         return bool(query.get("node")) != bool(query.get("rack"))  # OpenAPI cannot say "either".
+    if "prefer" in (case.headers or {}) and case.meta.generation.mode.is_negative:
+        return False  # Every header is a string, and RFC 7240 ignores an unknown preference.
+    body = case.body if isinstance(case.body, dict) else {}
+    if case.path == "/v1/plan" and isinstance(body.get("kafka_version"), str):
+        return False  # Only an attached cluster takes it. /v1/operations still gets such requests.
     return not (case.path.endswith(TOLERATES_NULL) and has_null(case.body))
 
 
