@@ -120,7 +120,7 @@ BrokerFigures broker_figures(std::span<const jmx::BeanReading> readings) {
 
 BrokerFigures without_partitions(BrokerFigures broker, std::span<const jmx::ObjectName> gauges,
                                  std::span<const jmx::BeanReading> readings) {
-    for (std::size_t i = 0; i < gauges.size(); ++i) {
+    for (std::size_t i = 0; broker.under_replicated == 0 && i < gauges.size(); ++i) {
         const auto* const name = gauges[i].find("name");
         auto& count =
             name != nullptr && *name == "AtMinIsr" ? broker.at_min_isr : broker.under_min_isr;

@@ -26,8 +26,8 @@ using agent_api::GcFigures;
 std::vector<jmx::BeanRequest> broker_requests();
 BrokerFigures broker_figures(std::span<const jmx::BeanReading> readings);
 
-// Takes the partitions with these AtMinIsr and UnderMinIsr gauges out of the broker's counts. There
-// is one reading for each gauge.
+// Takes the partitions with these AtMinIsr and UnderMinIsr gauges out of the broker's counts,
+// unless a replica is out of sync. There is one reading for each gauge.
 BrokerFigures without_partitions(BrokerFigures broker, std::span<const jmx::ObjectName> gauges,
                                  std::span<const jmx::BeanReading> readings);
 

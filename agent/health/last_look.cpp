@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::chrono::milliseconds kLookLimit{1000};
 
-// The canary's gauges are read together with the broker's, so that both tell of the same moment.
+// It reads the broker's counts again, directly before the canary's gauges.
 boost::asio::awaitable<Result<BrokerFigures>> read_without_canary(jmx::JmxClient& client) {
     CO_TRY(auto names, co_await client.query_names(
                            fmt::format("kafka.cluster:type=Partition,name=*MinIsr,topic={},*",

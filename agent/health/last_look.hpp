@@ -21,8 +21,9 @@ Result<void> may_leave(const BrokerFigures& broker);
 // majority. One that does not answer counts as down. Pure.
 Result<void> may_leave(const EnsembleFacts& ensemble);
 
-// Asks the broker, for about 3 s at most. The canary's partitions do not count.
-// Errors: of may_leave().
+// Asks the broker, for about 3 s at most. The canary's partitions count only while a replica is out
+// of sync. After the handover of the leaders, they may be the only sign that another broker has
+// failed. Errors: of may_leave().
 boost::asio::awaitable<Result<void>> last_look(boost::asio::any_io_executor executor,
                                                jmx::JmxTarget jvm);
 

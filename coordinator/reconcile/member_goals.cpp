@@ -15,9 +15,9 @@
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/health/lost_majority.hpp"
+#include "coordinator/plan/held_replicas.hpp"
 #include "coordinator/reconcile/member_stages.hpp"
 #include "coordinator/reconcile/split_stages.hpp"
-#include "coordinator/upkeep/former_brokers.hpp"
 
 namespace ballast::coordinator {
 namespace {

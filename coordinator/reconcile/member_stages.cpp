@@ -11,9 +11,9 @@
 #include "coordinator/operations/journal/pool_change.hpp"
 #include "coordinator/operations/kinds.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/held_replicas.hpp"
 #include "coordinator/plan/stops/settled.hpp"
 #include "coordinator/reconcile/staged_kinds.hpp"
-#include "coordinator/upkeep/former_brokers.hpp"
 
 namespace ballast::coordinator {
 namespace {

@@ -106,6 +106,12 @@ boost::asio::awaitable<void> keep_canary(UpkeepParts upkeep, const OperationBook
         // Operations use the topic even if the probes are disabled.
         if (auto repair = plan_canary_repair(upkeep.views.view());
             !repair.moves.empty() && upkeep.clock.steady() >= next_repair) {
+            if (!repair.leaderless.empty() && !has_repair_failed) {
+                upkeep.tell(
+                    fmt::format("{} gets an unclean leader election, because its leaders were "
+                                "removed; no other topic is affected",
+                                kafka::kCanaryTopic));
+            }
             const auto repaired = co_await repair_canary(upkeep.views, std::move(repair));
             next_repair = upkeep.clock.steady() + (repaired ? 15s : 60s);
             if (!std::exchange(has_repair_failed, !repaired) && !repaired) {

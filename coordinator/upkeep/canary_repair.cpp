@@ -38,8 +38,9 @@ CanaryRepair plan_canary_repair(const ClusterView& view) {
         bool is_stranded = false;
         for (std::size_t place = 0; place < partition.replicas.size(); ++place) {
             const auto id = table.brokers()[partition.replicas[place]];
-            if (find_broker(view, id) == nullptr && !is_registered(view.kafka, id)) {
-                is_stranded = true;
+            // A move to a broker that is down would not end, and would block that broker's repair.
+            if (!is_registered(view.kafka, id)) {
+                is_stranded = is_stranded || find_broker(view, id) == nullptr;
             } else if ((partition.removing >> place & 1U) == 0) {
                 replicas.push_back(id);
             }
@@ -54,8 +55,10 @@ CanaryRepair plan_canary_repair(const ClusterView& view) {
         if (replicas.empty() || replicas.size() < wanted) {
             continue;  // It waits for a broker that is down.
         }
-        if (wanted < before) {
-            repair.min_isr = std::max(wanted - 1, std::size_t{1});
+        const auto most = std::max(wanted - 1, std::size_t{1});
+        if (wanted < before && (!topic->min_isr || std::cmp_greater(*topic->min_isr, most) ||
+                                topic->min_isr == kOfTheLeader)) {
+            repair.min_isr = most;
         }
         if (partition.leader < 0) {
             repair.leaderless.push_back(partition.partition);

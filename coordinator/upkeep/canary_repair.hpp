@@ -16,7 +16,7 @@ namespace ballast::coordinator {
 struct CanaryRepair {
     std::vector<kafka::AlterPartitionReassignments::Partition> moves;
     std::vector<std::int32_t> leaderless;  // They need an unclean election after the move.
-    std::optional<std::size_t> min_isr;    // It is set if fewer brokers remain than replicas.
+    std::optional<std::size_t> min_isr;    // It is set if the remaining replicas need a lower one.
 };
 
 // There are no moves if nothing is to be done, or if the view does not prove a removal. Pure.

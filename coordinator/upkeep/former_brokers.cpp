@@ -7,9 +7,9 @@
 #include "common/base/text.hpp"
 #include "common/document/broker_ids.hpp"
 #include "common/document/members.hpp"
-#include "common/kafka/canary_topic_name.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/held_replicas.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -24,24 +24,6 @@ bool fetches_metadata(const kafka::QuorumDescription& quorum, const kafka::Quoru
 }
 
 }  // namespace
-
-// The canary's records are disposable, and its agents add partitions until their brokers stop.
-NamedPartitions replicas_on(const PartitionTable& table, std::int32_t id) {
-    NamedPartitions held;
-    const auto broker = table.find_broker(id);
-    if (!broker) {
-        return held;
-    }
-    for (const auto& topic : table.topics()) {
-        for (std::size_t i = 0; topic.name != kafka::kCanaryTopic && i < topic.count; ++i) {
-            const auto replicas = table.replicas(topic.first + i);
-            if (std::ranges::find(replicas, *broker) != replicas.end()) {
-                held.add(table.name(topic.first + i));
-            }
-        }
-    }
-    return held;
-}
 
 std::vector<std::int32_t> possible_broker_ids(const document::Document& document,
                                               std::int32_t found) {

@@ -16,9 +16,6 @@
 
 namespace ballast::coordinator {
 
-// The replicas that a broker has, apart from the canary's.
-NamedPartitions replicas_on(const PartitionTable& table, std::int32_t id);
-
 // Kafka 3.9 cannot list fenced brokers. These IDs may be registered there: all up to a few above
 // the highest one that is a member or was `found`.
 std::vector<std::int32_t> possible_broker_ids(const document::Document& document,

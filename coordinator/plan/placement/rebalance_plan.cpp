@@ -12,6 +12,7 @@
 #include "common/kafka/canary_topic_name.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/health/stray_rules.hpp"
+#include "coordinator/plan/held_replicas.hpp"
 #include "coordinator/plan/placement/broker_loads.hpp"
 #include "coordinator/plan/placement/disk_plan.hpp"
 #include "coordinator/plan/placement/move_checks.hpp"
@@ -216,15 +217,18 @@ class Maker {
             const auto broker = std::ranges::find(view_.kafka.brokers, id, &KafkaView::Broker::id);
             const bool is_there = broker != view_.kafka.brokers.end();
             const auto rack = is_there ? broker->rack : std::string();
-            const bool keeps = is_cordoned(id) && !leaves(id);
-            if (keeps) {
+            // The coordinator's upkeep moves the canary off a removed broker.
+            const bool is_removed = !is_there && find_broker(view_, id) == nullptr &&
+                                    replicas_on(table_, id).count == 0;
+            const bool keeps = (is_cordoned(id) || is_removed) && !leaves(id);
+            if (keeps && !is_removed) {
                 plan_.cordoned.push_back(fmt::format("kafka-{}", id));
             }
             out.push_back({.rack = racks.try_emplace(rack, racks.size()).first->second,
                            .takes = !leaves(id) && !keeps,
                            .room = room_of(id),
                            .keeps = keeps});
-            if (!is_there && !leaves(id)) {
+            if (!is_there && !leaves(id) && !is_removed) {
                 plan_.refused.push_back(
                     blocker("BROKER_DOWN",
                             fmt::format("kafka-{0} is not serving; start it, or re-create its "

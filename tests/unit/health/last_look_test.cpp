@@ -32,14 +32,17 @@ TEST(LastLook, LeavesOutOnlyThePartitionsWhoseGaugesAreSet) {
         return jmx::BeanReading{.attributes = {{"Value", {}, {value}}}, .error = {}};
     };
     const std::vector readings{reading(1), reading(1), reading(0), jmx::BeanReading{}};
-    EXPECT_TRUE(
-        may_leave(without_partitions({.under_min_isr = 1, .at_min_isr = 1}, gauges, readings)));
-    EXPECT_FALSE(
-        may_leave(without_partitions({.under_min_isr = 1, .at_min_isr = 2}, gauges, readings)));
-    EXPECT_FALSE(
-        may_leave(without_partitions({.under_min_isr = 0, .at_min_isr = 2}, gauges, readings)));
-    EXPECT_FALSE(
-        may_leave(without_partitions({.under_min_isr = 2, .at_min_isr = 0}, gauges, readings)));
+    EXPECT_TRUE(may_leave(without_partitions(
+        {.under_replicated = 0, .under_min_isr = 1, .at_min_isr = 1}, gauges, readings)));
+    EXPECT_FALSE(may_leave(without_partitions(
+        {.under_replicated = 0, .under_min_isr = 1, .at_min_isr = 2}, gauges, readings)));
+    EXPECT_FALSE(may_leave(without_partitions(
+        {.under_replicated = 0, .under_min_isr = 0, .at_min_isr = 2}, gauges, readings)));
+    EXPECT_FALSE(may_leave(without_partitions(
+        {.under_replicated = 0, .under_min_isr = 2, .at_min_isr = 0}, gauges, readings)));
+    EXPECT_FALSE(may_leave(without_partitions(
+        {.under_replicated = 1, .under_min_isr = 1, .at_min_isr = 1}, gauges, readings)))
+        << "another broker may have failed just now";
 }
 
 EnsembleFacts others(int serving, int silent) {

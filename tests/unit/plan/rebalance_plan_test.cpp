@@ -153,6 +153,20 @@ TEST(RebalancePlan, LetsABrokerLeaveAlthoughTheCanaryHasGrownOntoIt) {
     EXPECT_THAT(plan.held.names, ElementsAre("other-1"));
 }
 
+TEST(RebalancePlan, IgnoresARemovedBrokerThatHasOnlyTheCanary) {
+    const TopicOf canary{"__ballast_canary", 1, {{{0, 5}, {0}}}};
+    const RebalanceOptions leave{.leave = {"kafka-1"}};
+    const auto plan = plan_rebalance(cluster_of(3, 1, {canary, kTopics[0]}), disks(), leave);
+    EXPECT_THAT(plan.refused, IsEmpty());
+    EXPECT_THAT(plan.cordoned, IsEmpty());
+    EXPECT_THAT(plan.moves, ::testing::SizeIs(2));
+    for (const auto& move : plan.moves) {
+        EXPECT_THAT(move.to, ::testing::UnorderedElementsAre(0, 2));
+    }
+    const TopicOf stranded{"orders", 1, {{{0, 5}, {0}}}};
+    EXPECT_THAT(refusals(leave, cluster_of(3, 1, {canary, stranded})), ElementsAre("BROKER_DOWN"));
+}
+
 TEST(RebalancePlan, FillsNoDisk) {
     auto use = disks();
     for (const int id : {2, 3}) {

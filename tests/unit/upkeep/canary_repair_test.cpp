@@ -44,11 +44,14 @@ TEST(CanaryRepair, LeavesABrokerThatIsOnlyDownOrNotYetKnown) {
     EXPECT_THAT(canary_moves(stale), IsEmpty());
 }
 
-TEST(CanaryRepair, KeepsTheReplicationFactorWhileAMemberIsDown) {
+TEST(CanaryRepair, NamesNoMemberThatIsDownAndKeepsTheReplicationFactor) {
     auto view = cluster_of(3, 3, {kCanaryOfFour});
     take_down(view, "kafka-0");
-    EXPECT_EQ(canary_moves(view), (Moves{{2, {2, 0, 1}}, {3, {0, 1, 2}}}));
-    EXPECT_FALSE(plan_canary_repair(view).min_isr);
+    EXPECT_THAT(canary_moves(view), IsEmpty());
+    auto larger = cluster_of(4, 3, {{kafka::kCanaryTopic, 2, {{{4, 0, 1}, {1}}}}});
+    take_down(larger, "kafka-0");
+    EXPECT_EQ(canary_moves(larger), (Moves{{0, {1, 2, 3}}}));
+    EXPECT_FALSE(plan_canary_repair(larger).min_isr);
 }
 
 TEST(CanaryRepair, LowersTheMinimumIsrIfTooFewBrokersRemain) {
@@ -58,6 +61,10 @@ TEST(CanaryRepair, LowersTheMinimumIsrIfTooFewBrokersRemain) {
     const auto one = cluster_of(1, 3, {{kafka::kCanaryTopic, 2, {{{2, 0, 1}, {0}}}}});
     EXPECT_EQ(canary_moves(one), (Moves{{0, {0}}}));
     EXPECT_EQ(plan_canary_repair(one).min_isr, 1U);
+    const auto four =
+        cluster_of(4, 3, {{kafka::kCanaryTopic, 2, {{{0, 1, 2, 3, 4}, {0, 1, 2, 3}}}}});
+    EXPECT_EQ(canary_moves(four), (Moves{{0, {0, 1, 2, 3}}}));
+    EXPECT_FALSE(plan_canary_repair(four).min_isr) << "it is never raised";
 }
 
 TEST(CanaryRepair, ElectsALeaderIfNoReplicaRemainsAndResumesAfterACrash) {
