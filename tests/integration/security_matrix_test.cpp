@@ -113,6 +113,12 @@ class SecurityMatrix : public ::testing::TestWithParam<Row> {
 
 TEST_P(SecurityMatrix, ChangesNothingOfWhatPeopleDo) {
     write_document(GetParam().listener);
+    // A broker notices that a consumer of the previous case has left only when its fetch ends.
+    ASSERT_TRUE(eventually(
+        [] {
+            return !cluster().ballast("diff", {file("cluster.yaml")}).out.contains("CLIENT_ERRORS");
+        },
+        Seconds{5}));
     works("apply", {file("cluster.yaml"), "--allow-less-security", "--wait"});
     if (!GetParam().user.empty()) {
         works("user", {GetParam().user, "ann"});

@@ -155,7 +155,13 @@ class RandomOperator : public OperatorFixture<RandomOperator> {
     static void start_stopped_nodes() {
         const auto nodes = cluster().status()["nodes"];
         for (const auto& node : nodes) {
-            expect_done({"node", "start", node["name"].asString()});
+            // A restart whose command has timed out still owns its node until that serves.
+            Outcome started;
+            EXPECT_TRUE(eventually([&] {
+                started = attempt({"node", "start", node["name"].asString()});
+                return !started.err.contains("OPERATION_OWNS_NODE");
+            }));
+            EXPECT_EQ(started.exit_code, 0) << started.out << started.err;
         }
     }
 

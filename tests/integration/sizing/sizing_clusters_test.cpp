@@ -81,7 +81,9 @@ class SizingCluster : public TestCluster {
     std::string rest_;
 };
 
-void sizing_change_min_isr(const SizingCluster& cluster) {
+TEST(SizingKRaft, ChangesMinIsrAlsoWithoutTheJournal) {
+    const SizingCluster cluster("sizing-min-isr", "4.4.0", "");
+    ASSERT_TRUE(cluster.start(2));
     cluster.run("drift");
     cluster.run("apply", {"--set", "kafka.config.min.insync.replicas=2", "--set",
                           "kafka.config.num.io.threads=9", "--wait"});
@@ -93,9 +95,9 @@ void sizing_change_min_isr(const SizingCluster& cluster) {
     for (const auto* const file : {"operations.db", "operations.db-wal", "operations.db-shm"}) {
         std::filesystem::remove(cluster.folder() / "coordinator" / file);
     }
-    ASSERT_FALSE(cluster.start(1, ", num.io.threads: 10"))
+    ASSERT_FALSE(cluster.start(2, ", num.io.threads: 10"))
         << "a lower min ISR needs a confirmation";
-    ASSERT_TRUE(cluster.start(1, ", num.io.threads: 10", {"--yes"}));
+    ASSERT_TRUE(cluster.start(2, ", num.io.threads: 10", {"--yes"}));
     EXPECT_TRUE(eventually([&] { return cluster.min_isr() == "1"; }));
     EXPECT_TRUE(eventually([&] { return cluster.setting("kafka-0", "num.io.threads") == "10"; }));
     cluster.run("drift");
@@ -144,7 +146,7 @@ TEST(SizingKRaft, OwnsMinIsrAndScalesOutAndIn) {
     const SizingCluster cluster("sizing-kraft", "4.4.0", "");
     ASSERT_TRUE(cluster.start(1));
     EXPECT_EQ(cluster.setting("kafka-0", "share.coordinator.state.topic.replication.factor"), "1");
-    ASSERT_NO_FATAL_FAILURE(sizing_change_min_isr(cluster));
+    cluster.run("apply", {"--set", "kafka.config.min.insync.replicas=2"}, 2);
 
     ASSERT_TRUE(cluster.create_topic("old", {"--partitions", "1"}));
     ASSERT_NO_FATAL_FAILURE(sizing_interrupt_scale(cluster));
@@ -184,6 +186,8 @@ TEST(SizingKRaft, UnregistersOnKafka39AndFinalizesWithEligibleLeaders) {
     cluster.run("up", {"--kafka", "4.4.0"});
     cluster.run("upgrade", {"finalize", "--eligible-leaders", "--yes"});
     cluster.run("drift");
+    // The only controller cannot restart with the new defaults.
+    cluster.run("scale", {"kafka", "2", "--wait"}, 1);
     cluster.run("apply", {"--set", "kafka.config.min.insync.replicas=2", "--wait"});
     EXPECT_EQ(cluster.min_isr(), "2");
 }
