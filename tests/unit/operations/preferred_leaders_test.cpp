@@ -91,6 +91,20 @@ TEST_F(PreferredLeaders, AreGivenUpWhereTheyDoNotCome) {
     EXPECT_THAT(cluster.elections, SizeIs(tried));
 }
 
+TEST_F(PreferredLeaders, ReturnAfterAnOperationHasInterruptedTheirReturn) {
+    cluster.obeys_elections = false;
+    restart("kafka-0");
+    run(25);
+    for (int second = 0; second < 70; ++second) {
+        cluster.pass();
+    }
+    cluster.obeys_elections = true;
+    note_newest_operation(watch, "roll-1");
+    run(10);
+    EXPECT_THAT(events,
+                ElementsAre(HasSubstr("partitions on kafka-0"), HasSubstr("restored on kafka-0")));
+}
+
 TEST_F(PreferredLeaders, StayWhereTheyAreWhileThatIsNotSafeOrNotWanted) {
     const std::pair<const char*, std::function<void(ClusterView&)>> reasons[]{
         {"its larger minimum would fail writes",
