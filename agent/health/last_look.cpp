@@ -39,8 +39,8 @@ Result<void> may_leave(const BrokerFigures& broker) {
     }
     return fail(ErrorKind::refused,
                 fmt::format("the broker reports that it leads {} at or under min ISR "
-                            "({} of them under min ISR)",
-                            counted(at + under, "partition"), under),
+                            "({} of them under min ISR); that count can include {}",
+                            counted(at + under, "partition"), under, kafka::kCanaryTopic),
                 "NO_REPLICA_TO_SPARE");
 }
 

@@ -39,6 +39,7 @@ struct LeaderState {
     SteadyTime elected{};       // the last order
     SteadyTime served{};        // when its new leaders were seen to serve
     std::size_t elections = 0;  // the step that the return has reached
+    SteadyTime tended{};        // The last call of return_leaders().
 };
 
 }  // namespace ballast::coordinator

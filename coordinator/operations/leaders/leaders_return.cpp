@@ -25,6 +25,8 @@ using std::chrono::seconds;
 constexpr seconds kPatience{60};
 // Clients that wait put that off, but not for ever: they may wait for another reason.
 constexpr seconds kPatienceWithClients{180};
+// A pause, another operation or missing facts use up no more of either patience than this.
+constexpr seconds kLongestGap{15};
 // Leaders that return with each order; the last number holds for all further ones. A broker takes
 // over one partition after the other, each with an fsync, and the last client waits for all.
 constexpr std::array<std::size_t, 6> kElectedAtOnce{10, 10, 20, 40, 80, 160};
@@ -147,6 +149,10 @@ LeadersReturn return_leaders(std::vector<std::size_t> away, LeaderState& leaders
         return now.view.own.drained.contains(table.brokers()[table.replicas(place).front()]) &&
                !is_canary(table, place);
     });
+    if (const auto gap = now.now - std::exchange(leaders.tended, now.now); gap > kLongestGap) {
+        leaders.moved += gap - kLongestGap;
+        leaders.excused += gap - kLongestGap;
+    }
     const auto before = std::exchange(leaders.away, away.size());
     step.leaders_away = away.size();
     if (away.empty()) {

@@ -63,12 +63,6 @@ std::vector<const NodeView*> brokers_due(LeaderWatch& watch, const Situation& no
 
 }  // namespace
 
-void note_newest_operation(LeaderWatch& watch, const std::string& id) {
-    if (std::exchange(watch.newest_operation, id) != id) {
-        watch.leaders = {};
-    }
-}
-
 LeaderStep return_leaders_after_cancel(LeaderWatch& watch, const Operation& last,
                                        const Situation& now) {
     if (last.work.kind != OperationKind::roll || last.state != OperationState::cancelled ||

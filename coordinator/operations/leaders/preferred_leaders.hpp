@@ -27,17 +27,12 @@ struct LeaderWatch {
     LeaderState leaders;               // while leaders return
     std::string returning;             // to whom, as was told; empty: nobody
     std::string settled_roll;          // the cancelled roll whose leaders have returned
-    std::string newest_operation;
 };
 
 struct LeaderStep {
     std::vector<Order> orders;
     std::vector<std::string> events;
 };
-
-// Called before each look. A return of leaders that an operation has interrupted begins again, so
-// that the operation's time does not count against its patience.
-void note_newest_operation(LeaderWatch& watch, const std::string& id);
 
 // Called while there is no operation, not even one that is paused or halted. Only preferred leaders
 // are moved, as Kafka's own balancer does; each broker once in each spell, so that who moves

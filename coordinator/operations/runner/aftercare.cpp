@@ -43,9 +43,6 @@ boost::asio::awaitable<void> Aftercare::tend_leaders(std::uint64_t epoch) {
     if (attached && (!attached->allows_changes || last == book_.all().rend())) {
         co_return;
     }
-    if (!book_.all().empty()) {
-        note_newest_operation(leaders_, book_.all().back().id);
-    }
     const auto next = attached ? return_leaders_after_cancel(leaders_, *last, situation(epoch))
                                : look_after_leaders(leaders_, situation(epoch));
     for (const auto& event : next.events) {

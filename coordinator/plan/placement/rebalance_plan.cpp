@@ -326,7 +326,12 @@ class Maker {
             for (const auto broker : replicas) {
                 move.to.push_back(table_.brokers()[broker]);
             }
-            plan_.moves.push_back(std::move(move));
+            // Kafka would refuse such a move of the canary, or never finish it.
+            if (!table_.at(place).is_canary || std::ranges::all_of(move.to, [&](std::int32_t id) {
+                    return is_registered(view_.kafka, id);
+                })) {
+                plan_.moves.push_back(std::move(move));
+            }
         }
     }
 

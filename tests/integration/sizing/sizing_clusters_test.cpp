@@ -146,7 +146,9 @@ TEST(SizingKRaft, OwnsMinIsrAndScalesOutAndIn) {
     const SizingCluster cluster("sizing-kraft", "4.4.0", "");
     ASSERT_TRUE(cluster.start(1));
     EXPECT_EQ(cluster.setting("kafka-0", "share.coordinator.state.topic.replication.factor"), "1");
-    cluster.run("apply", {"--set", "kafka.config.min.insync.replicas=2"}, 2);
+    const auto refused = cluster.ballast("apply", {"--set", "kafka.config.min.insync.replicas=2"});
+    EXPECT_EQ(refused.exit_code, 2);
+    EXPECT_THAT(refused.err, HasSubstr("is more than the 1 replica"));
 
     ASSERT_TRUE(cluster.create_topic("old", {"--partitions", "1"}));
     ASSERT_NO_FATAL_FAILURE(sizing_interrupt_scale(cluster));
@@ -187,7 +189,8 @@ TEST(SizingKRaft, UnregistersOnKafka39AndFinalizesWithEligibleLeaders) {
     cluster.run("upgrade", {"finalize", "--eligible-leaders", "--yes"});
     cluster.run("drift");
     // The only controller cannot restart with the new defaults.
-    cluster.run("scale", {"kafka", "2", "--wait"}, 1);
+    EXPECT_THAT(cluster.run("scale", {"kafka", "2", "--wait"}, 1),
+                HasSubstr("ballast roll --node kafka-0"));
     cluster.run("apply", {"--set", "kafka.config.min.insync.replicas=2", "--wait"});
     EXPECT_EQ(cluster.min_isr(), "2");
 }

@@ -91,7 +91,7 @@ TEST_F(PreferredLeaders, AreGivenUpWhereTheyDoNotCome) {
     EXPECT_THAT(cluster.elections, SizeIs(tried));
 }
 
-TEST_F(PreferredLeaders, ReturnAfterAnOperationHasInterruptedTheirReturn) {
+TEST_F(PreferredLeaders, ReturnAfterALongInterruption) {
     cluster.obeys_elections = false;
     restart("kafka-0");
     run(25);
@@ -99,7 +99,6 @@ TEST_F(PreferredLeaders, ReturnAfterAnOperationHasInterruptedTheirReturn) {
         cluster.pass();
     }
     cluster.obeys_elections = true;
-    note_newest_operation(watch, "roll-1");
     run(10);
     EXPECT_THAT(events,
                 ElementsAre(HasSubstr("partitions on kafka-0"), HasSubstr("restored on kafka-0")));

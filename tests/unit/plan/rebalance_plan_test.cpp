@@ -167,6 +167,15 @@ TEST(RebalancePlan, IgnoresARemovedBrokerThatHasOnlyTheCanary) {
     EXPECT_THAT(refusals(leave, cluster_of(3, 1, {canary, stranded})), ElementsAre("BROKER_DOWN"));
 }
 
+TEST(RebalancePlan, MovesNoCanaryPartitionThatWouldKeepARemovedBroker) {
+    const TopicOf canary{"__ballast_canary", 2, {{{0, 1, 5}, {0, 1}}}};
+    const auto plan =
+        plan_rebalance(cluster_of(3, 1, {canary, kTopics[0]}), disks(), {.leave = {"kafka-1"}});
+    EXPECT_THAT(plan.refused, IsEmpty());
+    EXPECT_THAT(plan.moves, ElementsAre(Field(&PartitionMove::topic, "orders"),
+                                        Field(&PartitionMove::topic, "orders")));
+}
+
 TEST(RebalancePlan, FillsNoDisk) {
     auto use = disks();
     for (const int id : {2, 3}) {
