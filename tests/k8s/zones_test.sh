@@ -175,6 +175,15 @@ lost_worker() {
   check "no acknowledged record was lost or duplicated" clients_lost_nothing
 }
 
+# Other volumes may hold the same marker, such as those that shared_worker has released.
+brokers_stopped_cleanly() {
+  local id volume
+  for id in 0 1 2; do
+    volume=$(kube get pvc "data-demo-kafka-$id" -o 'jsonpath={.spec.volumeName}')
+    ls "$(kube get pv "$volume" -o 'jsonpath={.spec.local.path}')/node/volume/data/.kafka_cleanshutdown" || return
+  done
+}
+
 uninstall() {
   local begin=$SECONDS
   kube logs --follow --tail 0 --max-log-requests 6 --selector "$nodes" >"$work/last-logs" &
@@ -183,7 +192,7 @@ uninstall() {
   say "        the nodes have stopped after $((SECONDS - begin)) s"
   check "the agents got the signal" grep -q 'stop signal' "$work/last-logs"
   check "and none waited for another" lacks 'stopping now is not safe' cat "$work/last-logs"
-  check "no broker needs log recovery" test "$(find "$RIG_RUN"/worker-*/volumes -name .kafka_cleanshutdown | wc -l)" -eq 3
+  check "no broker needs log recovery" brokers_stopped_cleanly
 }
 
 run_steps 4.4.0 "$@"
