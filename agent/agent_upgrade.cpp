@@ -3,7 +3,6 @@
 #include <deque>
 #include <utility>
 
-#include "agent/api/revocation_copy.hpp"
 #include "agent/upgrade/downgrade_check.hpp"
 #include "agent/upgrade/staged_binary.hpp"
 #include "common/net/blocking.hpp"
@@ -21,12 +20,15 @@ constexpr std::chrono::seconds kKept{30};  // what the next agent shall be
 AgentUpgrade::AgentUpgrade(Parts parts) : parts_(std::move(parts)) {}
 
 net::awaitable<void> AgentUpgrade::begin(Command command) {
-    const auto staged = co_await run_blocking(parts_.disk, [&]() -> Result<std::filesystem::path> {
-        TRY(auto program,
-            stage_binary(command.binary, command.sha256, parts_.folders.run() / "agents"));
-        TRY_VOID(check_downgrade(program, stored_revocations(parts_.folders), command.reason));
-        return program;
+    auto staged = co_await run_blocking(parts_.disk, [&] {
+        return stage_binary(command.binary, command.sha256, parts_.folders.run() / "agents");
     });
+    if (staged) {
+        const auto output = parts_.folders.run() / "next-agent-version";
+        if (auto allowed = co_await check_downgrade(*staged, output, parts_.disk); !allowed) {
+            staged = std::unexpected(std::move(allowed).error());
+        }
+    }
     if (!staged) {
         parts_.node.mark_command(command.id, "failed", staged.error().message);
         co_return;

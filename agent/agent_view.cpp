@@ -17,10 +17,6 @@ NodeReport Agent::report() const {
     if (node_.state() == State::held) {
         report.config_revision = in_.accepted_revision;  // It may never have started with this one.
     }
-    report.reloads_settings = true;
-    report.knows_pools = true;
-    report.clears_checkpoints = true;
-    report.shares_listener_settings = true;
     report.born = !in_.identity.birth;
     report.never_served = in_.identity.never_served ? std::optional(true) : std::nullopt;
     for (const auto& dir : watch_.facts().dirs) {

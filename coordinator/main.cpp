@@ -22,7 +22,6 @@
 #include "coordinator/platform/local/local_nodes.hpp"
 #include "coordinator/platform/local/local_platform.hpp"
 #include "coordinator/state/newest_version.hpp"
-#include "coordinator/state/revocation_file.hpp"
 
 namespace {
 
@@ -99,7 +98,6 @@ Result<Coordinator::Inputs> load(const RunVerb& verb) {
         const ClusterFolder cluster{verb.node_dir.parent_path()};
         TRY_VOID(check_not_downgraded(cluster, "update"));
         (void)remember_version(cluster, VersionRecord::coordinator);  // The disk may be full.
-        (void)note_revocations_for_downgrade(cluster, read_revocations(cluster));
     }
     TRY(inputs.platform, platform_of(verb));
     TRY_VOID(inputs.platform->prepare());

@@ -25,13 +25,9 @@ std::filesystem::path folder_of_classes(const std::filesystem::path& secrets) {
 
 }  // namespace
 
-std::filesystem::path stored_revocations(const NodeFolder& folders) {
-    return folders.state() / "revocations.txt";
-}
-
 RevocationCopy::RevocationCopy(const NodeFolder& folders, const NodeIdentity& node,
                                boost::asio::thread_pool& disk)
-    : file_(stored_revocations(folders)),
+    : file_(folders.state() / "revocations.txt"),
       secrets_(node.secrets_dir),
       is_broker_(node.role == Role::kafka),
       disk_(disk) {

@@ -20,9 +20,6 @@
 
 namespace ballast::agent {
 
-// The file on the node's volume.
-std::filesystem::path stored_revocations(const NodeFolder& folders);
-
 // The constructor reads the node's volume. Everything else runs on the event loop.
 class RevocationCopy {
   public:

@@ -34,7 +34,7 @@ boost::asio::awaitable<StopPeer::State> ask_stop_peer(http::Endpoint peer, tls::
         co_return response.error().kind == ErrorKind::timed_out ? starts : down;
     }
     if (response->status != 200) {
-        co_return starts;  // An older agent runs, but it does not say whether its node serves.
+        co_return starts;  // An agent runs, but it does not say whether its node serves.
     }
     const auto body = parse_json(response->body).value_or(Json::Value());
     const bool is_ready = JsonView(body).boolean_or("ready", false).value_or(false);

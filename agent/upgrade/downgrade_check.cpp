@@ -2,37 +2,45 @@
 
 #include <fmt/format.h>
 
-#include <cstddef>
-#include <cstring>
+#include <boost/asio/this_coro.hpp>
 
-#include "agent/upgrade/staged_binary.hpp"
+#include "agent/process/short_process.hpp"
 #include "common/base/files.hpp"
-#include "common/base/first_few.hpp"
-#include "common/cluster/revocations.hpp"
+#include "common/base/text.hpp"
+#include "common/base/version.hpp"
+#include "common/cluster/version_floor.hpp"
+#include "common/net/blocking.hpp"
 
 namespace ballast::agent {
+namespace {
 
-Result<void> check_downgrade(const std::filesystem::path& program,
-                             const std::filesystem::path& list, std::string_view reason) {
-    // Every agent that enforces revocations has this function, and so contains these words.
-    constexpr std::string_view kEnforcingAgent = "This Ballast agent enforces revocations.";
-    constexpr std::string_view kConsent = "end-revocations";
-    constexpr std::size_t kMostNames = 5;
-    const auto names = revoked_certificate_names(
-        parse_revocations(read_file(list).value_or("")).value_or(Revocations()));
-    if (names.empty() || reason.contains(kConsent)) {
-        return {};
+// While certificates are revoked, an agent of 0.5.0 accepts only a successor with these words.
+[[gnu::used, gnu::retain]] constexpr char kEnforcingAgent[] =
+    "This Ballast agent enforces revocations.";
+
+}  // namespace
+
+boost::asio::awaitable<Result<void>> check_downgrade(std::filesystem::path program,
+                                                     std::filesystem::path output,
+                                                     boost::asio::thread_pool& disk) {
+    CO_TRY_VOID(co_await run_blocking(disk, [output] { return write_file_durably(output, ""); }));
+    const auto process = ShortProcess::start(co_await boost::asio::this_coro::executor,
+                                             {program.string(), "--version"}, {}, output);
+    if (!process) {
+        co_return Result<void>{};
     }
-    TRY(const auto bytes, read_file(program, kMaxBinarySize));
-    if (::memmem(bytes.data(), bytes.size(), kEnforcingAgent.data(), kEnforcingAgent.size()) !=
-        nullptr) {
-        return {};
+    CO_TRY_VOID(co_await (*process)->wait(std::chrono::seconds{5}));
+    CO_TRY(const auto text, co_await run_blocking(disk, [output] { return read_file(output); }));
+    const auto words = split(trim(text), ' ');  // "ballast-agent 0.6.0 (commit ...)"
+    if (words.size() < 2 || words[0] != "ballast-agent" ||
+        !is_newer_version(kPreviousRelease, words[1])) {
+        co_return Result<void>{};
     }
-    return fail(ErrorKind::refused,
-                fmt::format("with the older agent, the revoked certificates of {} would work "
-                            "again unless the CA was rotated since; to accept that, run `ballast "
-                            "agent upgrade --binary PATH --reason {}`",
-                            first_few(names, kMostNames), kConsent));
+    co_return fail(ErrorKind::refused,
+                   fmt::format("Ballast {0} cannot go back to {1} in one step; install {2} and run "
+                               "its `ballast update --allow-downgrade` first",
+                               version(), words[1], kPreviousRelease),
+                   kVersionTooOld);
 }
 
 }  // namespace ballast::agent

@@ -1,17 +1,19 @@
-// Keeps a downgrade from ending revocations unasked. The older release has no such question, so the
-// agent that it replaces must ask.
+// Keeps an agent below the version floor from replacing this one. It would not understand what this
+// one has stored, such as the revoked users, and the older release does not ask.
 #pragma once
 
+#include <boost/asio/awaitable.hpp>
+#include <boost/asio/thread_pool.hpp>
 #include <filesystem>
-#include <string_view>
 
 #include "common/base/result.hpp"
 
 namespace ballast::agent {
 
-// `program` is the next agent, `list` the node's list of revoked users, and `reason` that of the
-// order. Blocks. Errors: refused, with the command that consents; io.
-Result<void> check_downgrade(const std::filesystem::path& program,
-                             const std::filesystem::path& list, std::string_view reason);
+// Asks `program`, the next agent, for its version, and writes the answer to `output`. One that
+// cannot run passes, because init then returns to this agent. Errors: refused (kVersionTooOld), io.
+boost::asio::awaitable<Result<void>> check_downgrade(std::filesystem::path program,
+                                                     std::filesystem::path output,
+                                                     boost::asio::thread_pool& disk);
 
 }  // namespace ballast::agent

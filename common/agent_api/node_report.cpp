@@ -283,10 +283,6 @@ void members(auto& json, NodeReport& report) {
     json.if_any("recovery_epoch", report.recovery_epoch);
     json.if_any("recovery_offset", report.recovery_offset);
     json.if_any("never_served", report.never_served);
-    json.if_any("reloads_settings", report.reloads_settings);
-    json.if_any("knows_pools", report.knows_pools);
-    json.if_any("clears_checkpoints", report.clears_checkpoints);
-    json.if_any("shares_listener_settings", report.shares_listener_settings);
     json.if_any("generation", report.generation);
     json.if_any("desired_revision", report.desired_revision);
     json.if_any("placement", report.placement);

@@ -184,11 +184,6 @@ struct NodeReport {
     // The node has served before.
     std::optional<bool> born;
     std::optional<bool> never_served;  // as in its identity; empty: false
-    // These four are always true. A coordinator of 0.4.0 refuses some changes without them.
-    std::optional<bool> reloads_settings;
-    std::optional<bool> knows_pools = {};
-    std::optional<bool> clears_checkpoints = {};
-    std::optional<bool> shares_listener_settings = {};
     // What would hold the next start; none: it would start, as far as this machine shows.
     std::optional<Finding> next_start;
     std::optional<ControllerFigures> controller;

@@ -104,16 +104,6 @@ bool drop_expired_revocations(Revocations& list, WallTime now) {
            0;
 }
 
-std::vector<std::string> revoked_certificate_names(const Revocations& list) {
-    std::vector<std::string> names;
-    for (const auto& [name, entry] : list) {
-        if (entry.certificates_until != std::chrono::sys_seconds{}) {
-            names.push_back(name);
-        }
-    }
-    return names;
-}
-
 std::string revocations_text(const Revocations& list) {
     const auto lines = revocation_lines(list);
     return fmt::format("{}{}{}\n", lines, kRevocationsChecksum, sha256_hex(lines));

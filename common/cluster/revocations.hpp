@@ -53,9 +53,6 @@ bool merge_revocations(Revocations& list, const Revocations& other);
 // Returns whether any entry had expired.
 bool drop_expired_revocations(Revocations& list, WallTime now);
 
-// The users whose entries cover certificates. Their access returns if brokers lose the list.
-std::vector<std::string> revoked_certificate_names(const Revocations& list);
-
 // The text ends with its checksum, so that an empty list differs from a damaged one.
 std::string revocations_text(const Revocations& list);
 // That checksum: 64 hexadecimal digits.

@@ -8,7 +8,7 @@
 
 namespace ballast {
 
-inline constexpr std::string_view kPreviousRelease = "0.4.0";
+inline constexpr std::string_view kPreviousRelease = "0.5.0";
 inline constexpr const char* kVersionTooOld = "VERSION_TOO_OLD";
 
 // `program` is, for example, "the agent of kafka-0", and `runs` is its version, which is empty if

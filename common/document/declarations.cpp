@@ -140,7 +140,7 @@ std::map<std::pair<std::string, std::string>, std::string> entries_by_identity(
     return entries;
 }
 
-// One code is written as a string, which is all that 0.3.0 reads.
+// One code is written as a string, because the stored digests are those of this text.
 std::string access_line(std::vector<std::string> codes) {
     for (auto& code : codes) {
         code = yaml::quote(code);

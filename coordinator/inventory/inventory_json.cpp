@@ -195,7 +195,7 @@ Json::Value to_json_value(const Inventory& inventory) {
     for (const auto& login : inventory.logins) {
         out["logins"].append(login);
     }
-    for (const auto& [name, settings] : inventory.groups) {  // Up to 0.3.0, the member is refused.
+    for (const auto& [name, settings] : inventory.groups) {
         out["groups"][name] = object_of(settings);
     }
     if (inventory.acls) {

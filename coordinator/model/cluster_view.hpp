@@ -113,7 +113,7 @@ struct NodeView {
     std::string stopped_for = {};              // See agent_api::stop_purpose().
     bool restart_helps = false;                // A requested restart gets past next_start_held.
     std::int64_t agent_pid = 0;
-    // These two are as in its report. An agent of 0.4.0 has no value for the first.
+    // These two are as in its report.
     std::optional<std::string> revocations_held = {};
     std::string revocations_obstacle = {};
     std::int64_t leaders = 0;  // It takes requests as the leader of so many partitions.

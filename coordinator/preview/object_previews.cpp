@@ -85,10 +85,6 @@ std::string harm_to_confirm(const Json::Value& plan) {
                 : "";
 }
 
-Preview preview_in(const Json::Value& plan, Preview (*make)(const Json::Value&)) {
-    return plan.isMember("preview") ? preview_from_json(plan["preview"]) : make(plan);
-}
-
 Preview alteration_preview(const Json::Value& plan) {
     const auto* const noun = plan.isMember("group") ? "group" : "topic";
     auto preview = with_warnings(fmt::format("{} {}", noun, plan[noun].asString()), plan);

@@ -29,7 +29,4 @@ PreviewTable change_table(const Json::Value& changes);
 // does not count, because a confirmation does not accept it.
 std::string harm_to_confirm(const Json::Value& plan);
 
-// Returns the plan's own preview, or else makes it.
-Preview preview_in(const Json::Value& plan, Preview (*make)(const Json::Value&));
-
 }  // namespace ballast

@@ -18,7 +18,7 @@ constexpr std::array kVersionRecords{"coordinator/newest-version", "host-service
 std::string recorded_version(const std::filesystem::path& file) {
     constexpr std::size_t kLongestRecord = 100;
     const std::string record(trim(read_file(file, kLongestRecord).value_or("")));
-    return record.substr(0, record.find(' '));
+    return record.substr(0, record.find(' '));  // 0.5.0 may have appended a remark.
 }
 
 Result<void> record_version(const std::filesystem::path& file, std::string_view newest) {
@@ -57,16 +57,6 @@ Result<void> remember_version(const ClusterFolder& folder, VersionRecord record)
     const auto file = folder.root / kVersionRecords.at(static_cast<std::size_t>(record));
     return is_newer_version(version(), recorded_version(file)) ? record_version(file, version())
                                                                : Result<void>();
-}
-
-Result<void> note_downgrade_harm(const ClusterFolder& folder, std::string_view harm,
-                                 FileCalls& calls) {
-    const auto file = folder.root / kVersionRecords.front();
-    if (recorded_version(file) == version()) {
-        TRY_VOID(update_file_durably(file, fmt::format("{} ({})\n", version(), harm), kPrivateFile,
-                                     calls));
-    }
-    return {};
 }
 
 Result<void> accept_downgrade(const ClusterFolder& folder, std::string_view to) {

@@ -6,7 +6,6 @@
 #include <string>
 #include <string_view>
 
-#include "common/base/files.hpp"
 #include "common/base/result.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 
@@ -26,10 +25,6 @@ Result<void> check_not_downgraded(const ClusterFolder& folder, std::string_view 
 enum class VersionRecord : std::uint8_t { coordinator, host_service };
 // Raises the record to the version of this program. Durable when it returns. Errors: io.
 Result<void> remember_version(const ClusterFolder& folder, VersionRecord record);
-// Appends `harm`, of at most 80 bytes, to the coordinator's record of this version. Ballast 0.4.0
-// prints the whole record when it refuses to take over. Errors: io.
-Result<void> note_downgrade_harm(const ClusterFolder& folder, std::string_view harm,
-                                 FileCalls& calls = system_files());
 // Lowers the records that are newer than `to`. Durable when it returns. Errors: io.
 Result<void> accept_downgrade(const ClusterFolder& folder, std::string_view to);
 

@@ -18,9 +18,4 @@ Revocations read_revocations(const ClusterFolder& folder);
 Result<void> write_revocations(const ClusterFolder& folder, const Revocations& list,
                                FileCalls& calls = system_files());
 
-// Makes an older release name the revoked certificates when it refuses to take over. A write does
-// that too, but a new record of the version lacks it. Errors: io.
-Result<void> note_revocations_for_downgrade(const ClusterFolder& folder, const Revocations& list,
-                                            FileCalls& calls = system_files());
-
 }  // namespace ballast

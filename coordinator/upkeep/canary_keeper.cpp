@@ -26,7 +26,7 @@ namespace {
 // It covers a probe whose requests all take long.
 constexpr auto kProbeLimit = 8 * agent_api::kProbeRequestLimit;
 
-// An agent of 0.4.0 does not know the route, which is no failure of the broker either.
+// An agent that does not answer says nothing about the probed broker.
 boost::asio::awaitable<void> send_probe(agent_api::Agent* agent, const Clock* clock,
                                         ProbeOrder order, std::shared_ptr<CanaryWatch> watch) {
     std::optional<agent_api::CanaryProbe> result;

@@ -5,8 +5,8 @@ delivered_password() {
   kube -n invoices get secret kafka -o 'jsonpath={.data.password}' | base64 -d
 }
 
-try_released_image() {
-  kube set image statefulset/demo-kafka --dry-run=server "*=ballast/node:0.4.0-kafka-4.4.0"
+try_image_of() { # RELEASE
+  kube set image statefulset/demo-kafka --dry-run=server "*=ballast/node:$1-kafka-4.4.0"
 }
 
 lost_delivery() {
@@ -28,11 +28,7 @@ lost_delivery() {
   check "the printed code confirms it" helm_waits upgrade "${delivery[@]}" --set "confirmAccess=$consent,admissionPolicy.enabled=true"
   check "and the namespace follows" says "^$(secret_value demo-user-billing password)$" delivered_password
 
-  # This cluster has no mTLS listener, so the key is set here. The coordinator clears it within ten seconds.
-  check "the admission policy asks before an image of 0.4.0" says 'end-revocations=abc' eval \
-    "kube patch configmap demo-born -p '{\"data\": {\"revoked-certificates\": \"abc\"}}' && try_released_image"
-  kube annotate configmap demo-born ballast.dev/end-revocations=abc >/dev/null
-  check "and takes the answer" says 'image updated' eval \
-    "kube patch configmap demo-born -p '{\"data\": {\"revoked-certificates\": \"abc\"}}' && try_released_image"
+  check "the admission policy refuses an image below the version floor" says 'one release at a time' try_image_of 0.4.0
+  check "but not one of the previous release" prints 'image updated' try_image_of 0.5.0
   check "the earlier values apply again" helm_waits upgrade
 }

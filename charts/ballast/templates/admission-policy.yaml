@@ -1,6 +1,6 @@
 {{- if and (include "ballast.enabled" .) (.Values.admissionPolicy).enabled }}
 {{- /*
-Lets the API server refuse an image whose Kafka cannot read the cluster's data. Unlike the
+Lets the API server refuse an image whose Kafka or agent cannot read the cluster's data. Unlike the
 coordinator, this also works during a rollback to a chart that has no such check: Helm deletes
 the objects of the newer revision only after all updates have succeeded.
 */ -}}
@@ -31,18 +31,14 @@ spec:
         object.spec.template.spec.containers
         .filter(c, !oldObject.spec.template.spec.containers.exists(old, old.image == c.image))
         .map(c, c.image.find('-kafka-[0-9][.][0-9][.]').find('[0-9][.][0-9]'))
-    - name: revoked # It changes with each revocation, so an earlier consent does not count.
-      expression: "has(params.data) && 'revoked-certificates' in params.data ? params.data['revoked-certificates'] : ''"
   validations:
+    {{- $floor := sub (semver .Chart.AppVersion).Minor 1 }}
     - expression: >-
-        variables.revoked == '' ||
-        (has(params.metadata.annotations) && 'ballast.dev/end-revocations' in params.metadata.annotations &&
-         params.metadata.annotations['ballast.dev/end-revocations'] == variables.revoked) ||
-        !object.spec.template.spec.containers.exists(c, c.image.matches(':0[.][0-4][.][^/]*-kafka-') &&
-         !oldObject.spec.template.spec.containers.exists(old, old.image == c.image))
-      messageExpression: >-
-        'with Ballast 0.4.0, revoked certificates would work again; to accept that, run: kubectl annotate configmap '
-        + params.metadata.name + ' --overwrite ballast.dev/end-revocations=' + variables.revoked
+        !oldObject.spec.template.spec.containers.exists(old, old.image.contains(':{{ .Chart.AppVersion }}-kafka-')) ||
+        !object.spec.template.spec.containers.exists(c, c.image.matches(':0[.][0-{{ sub $floor 1 }}][.][^/]*-kafka-'))
+      message: >-
+        Ballast goes back only one release at a time, so roll back to 0.{{ $floor }}.0 first;
+        to go further at your own risk, first upgrade with admissionPolicy.enabled=false
     - expression: "variables.versions.all(v, v == '' || v >= variables.oldest)"
       messageExpression: >-
         'the data of this cluster needs Kafka ' + variables.oldest +

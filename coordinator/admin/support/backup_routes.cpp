@@ -34,7 +34,7 @@ Result<AdminAnswer> get_backup_schedule(const AdminCluster& cluster,
 
 Result<AdminAnswer> put_backup_schedule(const AdminCluster& cluster, const AdminRequest& request) {
     TRY(const bool unencrypted, JsonView(request.body).boolean_or("unencrypted", false));
-    // The flag is not stored, because 0.4.0 cannot read a schedule that has it.
+    // The flag is a consent for this request alone, and no member of the stored schedule.
     auto stored = request.body;
     if (stored.isObject()) {
         stored.removeMember("unencrypted");

@@ -10,7 +10,7 @@
 namespace ballast::cli {
 
 Preview change_preview(const Json::Value& diff) {
-    auto preview = preview_in(diff, diff_preview);
+    auto preview = preview_from_json(diff["preview"]);
     if (diff["changes"].empty()) {
         return preview;
     }

@@ -7,7 +7,7 @@
 #include "coordinator/cli/operations/roll_parts.hpp"
 #include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
-#include "coordinator/cli/status/pages.hpp"
+#include "coordinator/cli/output/preview_page.hpp"
 #include "coordinator/platform/attached/attachment.hpp"
 #include "coordinator/state/cluster_index.hpp"
 
@@ -69,7 +69,7 @@ Result<int> upgrade_attached(const Reader& read, const ClusterChoice& choice, Te
     if (read.flag("dry-run")) {
         TRY(const auto plan, ask_roll_plan(request, choice));
         terminal.result()["plan"] = plan;
-        terminal.write(plan_page(plan, terminal));
+        terminal.write(answer_preview_page(plan, terminal));
         return plan["refused"].size() == 1 && plan["refused"][0]["code"] == "NOTHING_TO_DO"
                    ? kExitDone
                    : plan_exit_code(plan);

@@ -127,7 +127,7 @@ Result<int> run_group_reset(const Reader& read, const ClusterChoice& choice, Ter
                                         .path = "/v1/plan/group/reset",
                                         .body = reset_plan_request(read)}));
     const bool for_people = read.output() == OutputFormat::table;
-    print_preview(preview_in(reset, reset_preview), is_dry_run, read.output(), terminal);
+    print_preview(preview_from_json(reset["preview"]), is_dry_run, read.output(), terminal);
     if (!is_dry_run) {
         const auto question = fmt::format("This resets the offsets of the group {}{}.",
                                           printable(name), reset_costs(reset, false));
@@ -151,7 +151,7 @@ Result<int> run_group_delete(const Reader& read, const ClusterChoice& choice, Te
     AdminCall check{.method = "POST", .path = "/v1/plan/group/delete"};
     check.body["group"] = name;
     TRY(auto deletion, call_admin(choice, check));
-    const auto preview = preview_in(deletion, group_deletion_preview);
+    const auto preview = preview_from_json(deletion["preview"]);
     print_preview(preview, is_dry_run, read.output(), terminal);
     if (!is_dry_run) {
         if (!read.flag("yes") && !terminal.confirm(preview.confirmation, name)) {

@@ -29,7 +29,7 @@ OrderVerdict judge_order(agent_api::Verb verb, const std::string& before,
 OrderVerdict judge_upgrade(const agent_api::NodeReport& before, const agent_api::NodeReport& report,
                            const std::optional<agent_api::CommandState>& command);
 
-// For example "agent 0.4.0 -> 0.5.0, pid 1201 -> 1322, JVM 1210 kept running".
+// For example "agent 0.5.0 -> 0.6.0, pid 1201 -> 1322, JVM 1210 kept running".
 std::string describe_upgrade(const agent_api::NodeReport& before,
                              const agent_api::NodeReport& after);
 

@@ -169,7 +169,6 @@ int run_operations_rollback(const Reader& read, const ClusterChoice& choice, Ter
     const auto begin = [&](const Coordinator& server) -> Result<Json::Value> {
         TRY(const auto chosen, chosen_operation(read, server));
         const auto post = [&](Json::Value body) {
-            // An older coordinator refuses these members.
             if (const auto reason = read.text("reason")) {
                 body["reason"] = *reason;
             }

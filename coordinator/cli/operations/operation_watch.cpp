@@ -15,7 +15,7 @@ namespace ballast::cli {
 namespace {
 
 constexpr std::chrono::milliseconds kLookAgain{500};
-// The coordinator holds each answer back until it has news, except for one of 0.4.0.
+// The coordinator holds each answer back until it has news, which can be very frequent.
 constexpr std::chrono::milliseconds kBetweenAnswers{100};
 // A coordinator that was killed or upgraded goes on where it was.
 constexpr std::chrono::seconds kCoordinatorAway{60};

@@ -69,7 +69,7 @@ int run_plan_roll(const PlanRollOptions& options, const ClusterChoice& choice, T
             }
         }
     }
-    auto preview = preview_in(*plan, roll_preview);
+    auto preview = preview_from_json((*plan)["preview"]);
     const auto is_lifted = [&](const Objection& one) {
         return (options.replaces_restart_command && one.code == kAmbiguousCommand) ||
                (options.supersedes && one.option == "supersede");
@@ -78,7 +78,7 @@ int run_plan_roll(const PlanRollOptions& options, const ClusterChoice& choice, T
         preview = roll_preview(*plan);
     }
     (*plan)["preview"] = to_json_value(preview);
-    print(*plan, options.output, plan_page, terminal);
+    print(*plan, options.output, answer_preview_page, terminal);
     const int code = plan_exit_code(*plan);
     return code == kExitDone && options.is_dry_run && is_refused(preview) ? kExitRefused : code;
 }

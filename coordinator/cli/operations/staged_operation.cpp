@@ -10,7 +10,7 @@
 #include "coordinator/cli/output/preview_page.hpp"
 #include "coordinator/host/client/interrupt_wait.hpp"
 #include "coordinator/operations/kinds.hpp"
-#include "coordinator/preview/plan_previews.hpp"
+#include "coordinator/preview/preview.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -67,7 +67,7 @@ int report_staged_dry_run(const Result<Json::Value>& plan, Terminal& terminal) {
     if (!plan) {
         return report_error(terminal, plan.error());
     }
-    const auto preview = preview_in(*plan, staged_preview);
+    const auto preview = preview_from_json((*plan)["preview"]);
     const int code = report_dry_run(preview, terminal);
     // The plan ends at its refusal, so nothing is known about the request with another flag.
     const auto checked = check_staged_plan(*plan);

@@ -135,15 +135,13 @@ int report_refusal(const Preview& preview, Terminal& terminal) {
                             terminal);
 }
 
+std::string answer_preview_page(const Json::Value& answer, const Terminal& terminal) {
+    return preview_page(preview_from_json(answer["preview"]), terminal);
+}
+
 int report_dry_run(const Result<Json::Value>& answer, Terminal& terminal) {
     if (!answer) {
         return report_error(terminal, answer.error());
-    }
-    if (!answer->isMember("preview")) {
-        return report_error(terminal, {ErrorKind::refused,
-                                       "the coordinator is older than this CLI and cannot preview "
-                                       "this; run `ballast update`",
-                                       "COORDINATOR_OUTDATED"});
     }
     return report_dry_run(preview_from_json((*answer)["preview"]), terminal);
 }

@@ -13,6 +13,8 @@ namespace ballast::cli {
 
 // All parts as one text, for the commands whose result is a plan.
 std::string preview_page(const Preview& preview, const Terminal& terminal);
+// The same for the member `preview` of an answer.
+std::string answer_preview_page(const Json::Value& answer, const Terminal& terminal);
 
 // Prints what the change does, with warnings and losses on standard error. A dry run also gets
 // what the change needs. Refusals are left to the request, or to report_dry_run().

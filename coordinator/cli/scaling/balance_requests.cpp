@@ -19,14 +19,10 @@
 #include "coordinator/cli/status/pages.hpp"
 #include "coordinator/host/client/interrupt_wait.hpp"
 #include "coordinator/platform/local/node_layout.hpp"
-#include "coordinator/preview/plan_previews.hpp"
+#include "coordinator/preview/preview.hpp"
 
 namespace ballast::cli {
 namespace {
-
-std::string rebalance_page(const Json::Value& plan, const Terminal& terminal) {
-    return preview_page(preview_in(plan, rebalance_preview), terminal);
-}
 
 // The operation's own reassignments make the coordinator refuse another rebalance as not safe.
 int report_no_rebalance(Error error, const ClusterChoice& choice, Terminal& terminal) {
@@ -92,11 +88,11 @@ int plan_rebalance(const Json::Value& request, bool is_dry_run, OutputFormat out
         return report_error(terminal, answer.error());
     }
     add_to_result(*answer, terminal);
-    print(*answer, output, rebalance_page, terminal);
+    print(*answer, output, answer_preview_page, terminal);
     const auto& refused = (*answer)["refused"];
     if (refused.empty()) {
-        return is_dry_run && is_refused(preview_in(*answer, rebalance_preview)) ? kExitRefused
-                                                                                : kExitDone;
+        return is_dry_run && is_refused(preview_from_json((*answer)["preview"])) ? kExitRefused
+                                                                                 : kExitDone;
     }
     terminal.failure() = {.message = refused[0]["message"].asString(),
                           .code = refused[0]["code"].asString(),

@@ -18,7 +18,7 @@
 #include "coordinator/cli/security/acl_watch.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
 #include "coordinator/guard/acl_words.hpp"
-#include "coordinator/preview/plan_previews.hpp"
+#include "coordinator/preview/preview.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -136,7 +136,7 @@ Result<int> change_acls(const char* path, const char* verb, const Reader& read,
     terminal.result()["dry_run"] = is_dry_run;
     terminal.result()["effects"] = answer.get("effects", Json::arrayValue);
     if (is_dry_run) {
-        auto preview = preview_in(answer, acl_preview);
+        auto preview = preview_from_json(answer["preview"]);
         if (request.confirmed.allow_less_security) {
             drop_lifted_refusals(preview, "accept_less_security");
         }

@@ -69,7 +69,7 @@ Result<int> run_quota_set(const Reader& read, const ClusterChoice& choice, Termi
         call_admin(choice, {.method = "POST", .path = "/v1/quotas", .body = body}));
     terminal.result() = done;
     if (options.dry_run) {
-        return report_dry_run(preview_in(done, quota_preview), terminal);
+        return report_dry_run(preview_from_json(done["preview"]), terminal);
     }
     terminal.write(fmt::format("quota for {}\n", printable(describe_quota_change(done))));
     print_each_warning(terminal, done["warnings"]);

@@ -163,7 +163,7 @@ Result<int> run_user_delete(const Reader& read, const ClusterChoice& choice, Ter
         return report_dry_run(call_admin(choice, plan), terminal);
     }
     if (!read.flag("yes") && terminal.can_ask()) {
-        // Whatever makes this fail also answers the deletion, unless the coordinator is older.
+        // A missing preview must not keep anybody from ending access. The deletion reports errors.
         if (const auto planned = call_admin(choice, plan)) {
             print_preview(preview_from_json((*planned)["preview"]), false, read.output(), terminal);
         }

@@ -325,7 +325,7 @@ std::string may_stop_page(const Json::Value& answer, const Terminal& terminal) {
 }
 
 std::string plan_page(const Json::Value& plan, const Terminal& terminal) {
-    return preview_page(preview_in(plan, roll_preview), terminal);
+    return preview_page(roll_preview(plan), terminal);
 }
 
 }  // namespace ballast::cli

@@ -8,7 +8,7 @@
 #include "coordinator/cli/output/preview_page.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
 #include "coordinator/cli/topics/topic_output.hpp"
-#include "coordinator/preview/plan_previews.hpp"
+#include "coordinator/preview/preview.hpp"
 
 namespace ballast::cli {
 
@@ -21,7 +21,7 @@ int run_alteration(const Reader& read, const ClusterChoice& choice, Terminal& te
         return report_error(terminal, change.error());
     }
     const bool for_people = read.output() == OutputFormat::text;
-    const auto preview = preview_in(*change, alteration_preview);
+    const auto preview = preview_from_json((*change)["preview"]);
     print_preview(preview, read.flag("dry-run"), read.output(), terminal);
     if (!read.flag("dry-run") && !preview.changes_nothing) {
         const auto& harm = preview.confirmation;

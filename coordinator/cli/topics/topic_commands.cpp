@@ -177,10 +177,8 @@ Result<bool> confirm_deletion(const Reader& read, const ClusterChoice& choice, A
     if (!read.flag("allow-internal")) {
         TRY_VOID(check_not_internal(topic, Deed::remove));
     }
-    // Whatever makes this fail also answers the deletion, unless the coordinator is older.
-    if (const auto plan = plan_deletion(read, choice)) {
-        print_preview(preview_from_json((*plan)["preview"]), false, read.output(), terminal);
-    }
+    TRY(const auto plan, plan_deletion(read, choice));
+    print_preview(preview_from_json(plan["preview"]), false, read.output(), terminal);
     const auto harm = internal_topic_harm(topic, Deed::remove);
     return terminal.confirm(fmt::format("This deletes the topic {} and all its records{}{}.", name,
                                         harm.empty() ? "" : ": ", harm),

@@ -9,7 +9,7 @@
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/preview_page.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
-#include "coordinator/preview/plan_previews.hpp"
+#include "coordinator/preview/preview.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -55,7 +55,7 @@ Result<int> run_topic_truncate(const Reader& read, const ClusterChoice& choice,
                                        .body = truncation_plan_request(read)}));
     const bool is_text = read.output() == OutputFormat::text;
     const bool is_empty = plan["offsets"].empty();
-    const auto preview = preview_in(plan, truncation_preview);
+    const auto preview = preview_from_json(plan["preview"]);
     print_preview(preview, read.flag("dry-run"), read.output(), terminal);
     if (!is_empty && !read.flag("dry-run")) {
         TRY_VOID(apply_truncation(read, choice, plan, preview.confirmation, terminal));

@@ -25,7 +25,7 @@ using Rise = ClientWatch::Rise;
 constexpr std::chrono::seconds kErrorLasts{10};
 constexpr int kLastingReadings = 3;
 constexpr std::chrono::seconds kRetryPause{3};
-// An agent of 0.4.0 reads its counters every 5 s.
+// An agent reads its counters every 5 s until it learns that a change is judged.
 constexpr std::chrono::seconds kLongestBetweenReadings{6};
 constexpr std::int64_t kLeastToolFailures = 3;
 // An old error counts as new only if it is this many times as frequent as in the ten minutes

@@ -159,7 +159,7 @@ class Follower {
         if (watch.served_first.empty()) {
             watch.served_first = seen->incarnation;
         }
-        const bool knows_topics = seen->topics_known.value_or(true);  // older agents do not say
+        const bool knows_topics = seen->topics_known.value_or(true);  // Only brokers say.
         const auto* const loading = find_symptom(*seen, agent_api::kRemoteIndexLoading);
         const bool is_stuck = loading != nullptr && loading->severity != agent_api::kInformation;
         if (watch.served_first == seen->incarnation && knows_topics && !is_stuck) {

@@ -23,10 +23,6 @@ std::optional<Unenforced> judge_enforcement(const RevocationProof& broker,
                           "restore the agent or stop the broker; `ballast health` has the details",
                           true};
     }
-    if (!broker.held) {
-        return Unenforced{broker.node, "has an agent of an earlier release",
-                          "upgrade Ballast on every node, and then run `ballast roll`"};
-    }
     if (broker.obstacle == obstacles::kOwnBuilder) {
         return Unenforced{broker.node, "has another principal builder than Ballast's",
                           "remove principal.builder.class from kafka.config; otherwise, only "
@@ -43,7 +39,7 @@ std::optional<Unenforced> judge_enforcement(const RevocationProof& broker,
                           "run `ballast roll` to close the connections; use a Java with the module "
                           "java.instrument, and a Kafka that this release supports"};
     }
-    if (*broker.held != digest || !broker.obstacle.empty()) {
+    if (broker.held != digest || !broker.obstacle.empty()) {
         return Unenforced{broker.node, "has not loaded the current list of revoked users",
                           "look for the cause with `ballast events` and `ballast health`", true};
     }

@@ -7,24 +7,19 @@
 #include <optional>
 #include <utility>
 
-#include "common/net/blocking.hpp"
 #include "common/net/run_here.hpp"
 #include "coordinator/platform/kubernetes/advertised_addresses.hpp"
 #include "coordinator/platform/kubernetes/broker_services.hpp"
 #include "coordinator/platform/kubernetes/kept_objects.hpp"
 #include "coordinator/platform/kubernetes/new_objects.hpp"
 #include "coordinator/platform/kubernetes/pod_keeper.hpp"
-#include "coordinator/state/revocation_file.hpp"
 
 namespace ballast::coordinator {
 
 namespace net = boost::asio;
 
-net::awaitable<Result<DeliveryDecision>> ReleaseKeeper::record_revocations(const ChartReader& chart,
-                                                                           net::thread_pool& disk) {
-    // The chart's admission policy reads this key, whose value changes with each revocation.
-    constexpr const char* kRevokedCertificates = "revoked-certificates";
-    constexpr std::size_t kDigits = 10;
+net::awaitable<Result<DeliveryDecision>> ReleaseKeeper::record_deliveries(
+    const ChartReader& chart) {
     CO_TRY(const auto mark, co_await api_.find(kConfigMaps, mark_of(cluster_)));
     if (mark.isNull() || chart.version().empty()) {
         co_return DeliveryDecision{};
@@ -34,14 +29,9 @@ net::awaitable<Result<DeliveryDecision>> ReleaseKeeper::record_revocations(const
     auto decision = decide_deliveries(stored[kDeliveryRecord].asString(),
                                       mark["metadata"]["uid"].asString(), chart.deliveries(),
                                       chart.files() ? chart.files()->document.declared : none);
-    const auto list = co_await run_blocking(disk, [&] { return read_revocations(folder_); });
-    const auto digest =
-        revoked_certificate_names(list).empty() ? "" : revocations_digest(list).substr(0, kDigits);
-    if (stored[kDeliveryRecord].asString() != decision.record ||
-        stored[kRevokedCertificates].asString() != digest) {
+    if (stored[kDeliveryRecord].asString() != decision.record) {
         Json::Value data;
         data[kDeliveryRecord] = decision.record;
-        data[kRevokedCertificates] = digest;
         CO_TRY_VOID(co_await patch_mark(api_, cluster_, std::move(data)));
     }
     co_return decision;
@@ -57,7 +47,7 @@ net::awaitable<Result<void>> ReleaseKeeper::keep_objects(
         co_return Result<void>{};
     }
     objects_seen_ = now;
-    CO_TRY(auto deliveries, co_await record_revocations(chart, coordinator.disk));
+    CO_TRY(auto deliveries, co_await record_deliveries(chart));
     // Read before the credentials, which are complete only once the declarations are applied.
     const auto& told = coordinator.view().notices;
     has_published_ = std::ranges::count(told, kDeclarationsPending, &Notice::code) == 0;

@@ -19,7 +19,6 @@ class ReleaseKeeper {
                   const ClusterFolder& folder)
         : api_(api),
           cluster_(release.cluster),
-          folder_(folder),
           status_(api, release, folder.root / "ready"),
           user_secrets_(api, folder) {}
 
@@ -41,7 +40,6 @@ class ReleaseKeeper {
   private:
     KubernetesApi api_;
     std::string cluster_;
-    ClusterFolder folder_;
     ReleaseStatus status_;
     UserSecrets user_secrets_;
     SteadyTime objects_seen_;
@@ -50,8 +48,7 @@ class ReleaseKeeper {
     std::vector<Notice> notices_;
 
     // Stores in NAME-born what a rollback must not undo. Errors: as KubernetesApi::ask().
-    boost::asio::awaitable<Result<DeliveryDecision>> record_revocations(
-        const ChartReader& chart, boost::asio::thread_pool& disk);
+    boost::asio::awaitable<Result<DeliveryDecision>> record_deliveries(const ChartReader& chart);
 };
 
 }  // namespace ballast::coordinator

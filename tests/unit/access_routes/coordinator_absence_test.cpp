@@ -59,8 +59,8 @@ boost::asio::awaitable<http::Response> respond_with(std::string body) {
 TEST_F(CoordinatorAbsence, OneBelowTheVersionFloorGetsNoChange) {
     for (const auto& [health, of_change, of_new_route] :
          {std::tuple{"{}", "VERSION_TOO_OLD", "VERSION_TOO_OLD"},
-          {R"({"coordinator_version":"0.3.0"})", "VERSION_TOO_OLD", "VERSION_TOO_OLD"},
-          {R"({"coordinator_version":"0.4.0"})", "", "COORDINATOR_OUTDATED"}}) {
+          {R"({"coordinator_version":"0.4.0"})", "VERSION_TOO_OLD", "VERSION_TOO_OLD"},
+          {R"({"coordinator_version":"0.5.0"})", "", "COORDINATOR_OUTDATED"}}) {
         const auto route = [](const char* method, const char* path, const std::string& body) {
             return http::Route{
                 .method = method,

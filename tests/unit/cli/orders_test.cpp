@@ -143,7 +143,7 @@ TEST_F(Orders, ToANodeWithoutAJvmNeedNoCheck) {
 
 TEST_F(Orders, WithForceAlsoStopANodeWhoseAgentIsBelowTheFloor) {
     force = true;
-    for (const auto& [version, names_purpose] : {std::pair{"0.3.0", false}, {"0.4.0", true}}) {
+    for (const auto& [version, names_purpose] : {std::pair{"0.4.0", false}, {"0.5.0", true}}) {
         serve_until_stopped();
         agents.nodes["kafka-0"].reports.front() =
             report(0, "SERVING", kJvmA + fmt::format(R"(,"versions":{{"agent":"{}"}})", version));

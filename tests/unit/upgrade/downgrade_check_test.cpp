@@ -4,30 +4,29 @@
 #include <gtest/gtest.h>
 
 #include "common/base/files.hpp"
-#include "common/cluster/revocations.hpp"
+#include "common/cluster/version_floor.hpp"
+#include "common/net/run_here.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 
 namespace ballast::agent {
 namespace {
 
-TEST(DowngradeCheck, OnlyAnAgentThatWouldAdmitRevokedCertificatesNeedsAConsent) {
+TEST(DowngradeCheck, RefusesOnlyAnAgentBelowTheVersionFloor) {
     const test::TemporaryFolder root;
-    const auto older = root.path() / "older";
-    const auto file = root.path() / "list";
-    ASSERT_TRUE(write_file_durably(older, "an agent that knows no revocations"));
-    EXPECT_TRUE(check_downgrade(older, file, ""));
-
-    Revocations list{{"password-only", {.number = 1}}};
-    ASSERT_TRUE(write_file_durably(file, revocations_text(list)));
-    EXPECT_TRUE(check_downgrade(older, file, ""));
-
-    list["ann"] = {.number = 1, .certificates_until = kRevokedForGood};
-    ASSERT_TRUE(write_file_durably(file, revocations_text(list)));
-    const auto refused = check_downgrade(older, file, "");
-    ASSERT_FALSE(refused);
-    EXPECT_THAT(refused.error().message, testing::HasSubstr("certificates of ann would work"));
-    EXPECT_TRUE(check_downgrade(older, file, "op-7: end-revocations"));
-    EXPECT_TRUE(check_downgrade("/proc/self/exe", file, ""));
+    boost::asio::thread_pool disk{1};
+    const auto refusal_of = [&](const std::string& answer) {
+        const auto program = root.path() / "agent";
+        EXPECT_TRUE(write_file_durably(program, "#!/bin/sh\necho '" + answer + "'\n", 0700));
+        const auto checked = run_here(check_downgrade(program, root.path() / "version", disk));
+        return checked ? "" : checked.error().message;
+    };
+    EXPECT_THAT(refusal_of("ballast-agent 0.4.0 (commit 487a56720000)"),
+                testing::HasSubstr("install " + std::string(kPreviousRelease)));
+    EXPECT_EQ(refusal_of("ballast-agent " + std::string(kPreviousRelease)), "");
+    EXPECT_NE(refusal_of("ballast-agent 0.1.0"), "");
+    EXPECT_EQ(refusal_of("ballast-agent 1.0.0 (commit 000000000000)"), "");
+    EXPECT_EQ(refusal_of(""), "") << "init returns to the running agent";
+    disk.join();
 }
 
 }  // namespace

@@ -82,7 +82,10 @@ TEST_F(RevokedUsers, AnEntryLastsAsLongAsItCanMatter) {
     document_.authorization.super_users = {"root"};
     ASSERT_TRUE(revoke_in(list_, document_, "root", "", now));
     ASSERT_TRUE(revoke_in(list_, document_, "password", "", now));
-    EXPECT_THAT(revoked_certificate_names(list_), ElementsAre("foreign"));
+    for (const auto& [name, entry] : list_) {
+        EXPECT_EQ(entry.certificates_until != std::chrono::sys_seconds{}, name == "foreign")
+            << name;
+    }
     drop_expired_revocations(list_, now + std::chrono::days{3650});
     EXPECT_THAT(list_, ElementsAre(testing::Key("foreign"), testing::Key("root")));
 }

@@ -161,8 +161,12 @@ TEST_F(UserRoutes, ARotationRevokesTheCertificatesOfAnotherCa) {
         body["name"] = name;
         EXPECT_FALSE(call("rotateUser", body)) << name;
     }
-    EXPECT_THAT(revoked_certificate_names(read_revocations(cluster_.folder)),
-                ElementsAre("CN=ann,O=example"));
+    for (const auto& [name, entry] : read_revocations(cluster_.folder)) {
+        EXPECT_EQ(entry.certificates_until != std::chrono::sys_seconds{},
+                  name == "CN=ann,O=example")
+            << name;
+    }
+    EXPECT_TRUE(read_revocations(cluster_.folder).contains("CN=ann,O=example"));
 }
 
 TEST_F(UserRoutes, ImportCanBeRehearsedAndRepeated) {
