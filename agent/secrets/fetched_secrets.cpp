@@ -7,6 +7,7 @@
 #include "agent/secrets/agent_credentials.hpp"
 #include "agent/secrets/fetched_folder.hpp"
 #include "agent/secrets/listener_secrets.hpp"
+#include "common/document/vault.hpp"
 #include "common/net/blocking.hpp"
 #include "common/net/pause.hpp"
 
@@ -33,7 +34,7 @@ Error without(const std::filesystem::path& folder, Error error) {
 
 std::shared_ptr<SecretStore> FetchedSecrets::store_of(const document::Document& document) {
     std::string settings;
-    for (const auto& [key, value] : settings_of(document.security.vault)) {
+    for (const auto& value : document::vault_settings(document)) {
         settings += value + "\n";
     }
     if (!store_ || settings != store_settings_) {

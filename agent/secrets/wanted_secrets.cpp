@@ -36,7 +36,7 @@ std::vector<std::string> hosts_of(const Document& document, const NodeIdentity& 
 fs::path folder_of(const Document& document, const NodeIdentity& identity,
                    const WantedSecret& wanted) {
     std::string text = wanted.place + "\n" + wanted.field + "\n" + join(wanted.names, "\n");
-    for (const auto& [key, value] : settings_of(document.security.vault)) {
+    for (const auto& value : document::vault_settings(document)) {
         text += "\n" + value;
     }
     return identity.secrets_dir / kFetched / sha256_hex(text).substr(0, 16);

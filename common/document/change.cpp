@@ -1,91 +1,39 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
+#include <cstddef>
 #include <set>
 
-#include "common/base/text.hpp"
-#include "common/base/units.hpp"
 #include "common/base/version.hpp"
 #include "common/document/checks.hpp"
 #include "common/document/document.hpp"
 #include "common/document/listeners.hpp"
 #include "common/document/pools.hpp"
 #include "common/document/protocol_version.hpp"
+#include "common/document/schema.hpp"
 #include "common/document/secrets.hpp"
-#include "common/document/security_mode.hpp"
+#include "common/document/value_writers.hpp"
 
 namespace ballast::document {
 namespace {
 
-constexpr const char* kNoAcls = "(no ACLs)";
-
-using Values = std::vector<std::pair<std::string, std::string>>;
-
-void add_jvm(Values& out, const std::string& role, const Jvm& jvm,
-             const std::optional<std::int64_t>& memory) {
-    out.emplace_back(role + ".jvm.heap", jvm.heap ? format_size(*jvm.heap) : "(default)");
-    out.emplace_back(role + ".jvm.options", "[" + join(jvm.options, ", ") + "]");
-    out.emplace_back(role + ".jvm.home", jvm.home.empty() ? "(default)" : jvm.home);
-    out.emplace_back(role + ".memory", memory ? format_size(*memory) : "(default)");
+// Differences are listed in the order of these sections. Those of any other follow.
+std::ptrdiff_t place_in_list(std::string_view key) {
+    constexpr auto kSections = std::to_array<std::string_view>(
+        {"name", "security", "kafka", "zookeeper", "controllers", "healing", "canary", "logging",
+         "metrics", "authorization", "tls", "kerberos", "oauth"});
+    return std::ranges::find(kSections, section_of(key)) - kSections.begin();
 }
 
-std::string text_of(const std::vector<Listener>& listeners) {
-    std::vector<std::string> texts(listeners.size());
-    std::ranges::transform(listeners, texts.begin(), [](Listener listener) {
-        listener.brokers.clear();  // address_changes() has them.
-        return to_text(listener);
-    });
-    return "[" + join(texts, ", ") + "]";
-}
-
-// Every value by its key, as text; keys of `config` only where set.
-Values flatten(const Document& document) {
-    Values out;
-    out.emplace_back("name", document.name);
-    out.emplace_back(kSecurityKey,
-                     document.mode == SecurityMode::unset ? "(default)" : to_string(document.mode));
-    out.emplace_back("kafka.version", document.kafka.version);
-    out.emplace_back("kafka.replicas", std::to_string(document.kafka.replicas));
-    out.emplace_back("kafka.racks", "[" + join(document.kafka.racks, ", ") + "]");
-    add_jvm(out, "kafka", document.kafka.jvm, document.kafka.memory);
-    out.emplace_back("kafka.listeners", text_of(document.kafka.listeners));
-    out.emplace_back("kafka.plugins", "[" + join(document.kafka.plugins, ", ") + "]");
-    out.emplace_back("kafka.storage.dirs", "[" + join(document.kafka.storage_dirs, ", ") + "]");
-    out.emplace_back("zookeeper.version",
-                     document.zookeeper.version.empty() ? "(default)" : document.zookeeper.version);
-    out.emplace_back("zookeeper.replicas", std::to_string(document.zookeeper.replicas));
-    add_jvm(out, "zookeeper", document.zookeeper.jvm, document.zookeeper.memory);
-    out.emplace_back("controllers.replicas", std::to_string(document.controllers.replicas));
-    out.emplace_back("controllers.migration", document.controllers.migration.empty()
-                                                  ? "(none)"
-                                                  : document.controllers.migration);
-    add_jvm(out, "controllers", document.controllers.jvm, document.controllers.memory);
-    for (const auto& [key, after] :
-         {std::pair("healing.deadBrokerAfter", document.heal_dead_broker_after),
-          std::pair("healing.slowBroker.stopAfter", document.stop_slow_broker_after),
-          std::pair("healing.slowBroker.killAfter", document.kill_slow_broker_after)}) {
-        out.emplace_back(key, after.empty() ? "(default)" : after);
+std::string value_in_difference(const SchemaKey& key, const Document& document) {
+    if (auto text = key.value.show(document); !text.empty()) {
+        return text;
     }
-    out.emplace_back("canary.enabled", document.has_canary ? "(default)" : "false");
-    out.emplace_back("logging.level", document.logging.level);
-    out.emplace_back("logging.format", document.logging.format);
-    for (const auto& [key, file] : metrics_files(document.metrics)) {
-        out.emplace_back(key, file.empty() ? "(default)" : file);
-    }
-    const auto& authorization = document.authorization;
-    out.emplace_back(
-        "authorization.superUsers",
-        authorization.is_on ? "[" + join(authorization.super_users, ", ") + "]" : kNoAcls);
-    out.emplace_back("authorization.allowEveryoneIfNoAclFound",
-                     authorization.allow_everyone ? "true" : "(default)");
-    for (auto& [key, value] : settings_of(document.security)) {
-        out.emplace_back(key, value.empty() ? "(default)" : std::move(value));
-    }
-    for (auto& [key, value] : settings_of(document.security.vault)) {
-        out.emplace_back(fmt::format("secrets.vault.{}", key),
-                         value.empty() ? "(default)" : std::move(value));
-    }
-    return out;
+    // With the authorizer on, the default denies access, so it is spelled out.
+    const bool denies =
+        key.path == "authorization.allowEveryoneIfNoAclFound" && document.authorization.is_on;
+    return denies ? "false" : "(default)";
 }
 
 void compare_maps(std::vector<Change>& out, const std::string& path,
@@ -114,25 +62,19 @@ void compare_maps(std::vector<Change>& out, const std::string& path,
 }  // namespace
 
 std::vector<Change> changes(const Document& from, const Document& to) {
+    const auto shown_from = without_secrets(from);
+    const auto shown_to = without_secrets(to);
     std::vector<Change> out;
-    const auto before = flatten(from);
-    const auto after = flatten(to);
-    const auto shown_before = flatten(without_secrets(from));
-    const auto shown_after = flatten(without_secrets(to));
-    for (std::size_t i = 0; i < before.size(); ++i) {
-        const auto& [key, was] = shown_before[i];
-        const auto& is = shown_after[i].second;
-        if (before[i].second != after[i].second) {
-            // With the authorizer on, the default denies access, so it is spelled out.
-            const auto shown = [&](const Document& document, const std::string& value) {
-                const bool denies = before[i].first == "authorization.allowEveryoneIfNoAclFound" &&
-                                    document.authorization.is_on &&
-                                    !document.authorization.allow_everyone;
-                return denies ? std::string("false") : value;
-            };
-            out.push_back({key, shown(from, was), shown(to, is)});
+    for (const auto& key : schema()) {
+        if (key.value.show != nullptr && key.value.show(from) != key.value.show(to)) {
+            const auto later = std::ranges::find_if(out, [&](const Change& change) {
+                return place_in_list(change.key) > place_in_list(key.path);
+            });
+            out.insert(later, {std::string(key.path), value_in_difference(key, shown_from),
+                               value_in_difference(key, shown_to)});
         }
     }
+    // Each entry of these has a key of its own.
     std::ranges::move(address_changes(from.kafka, to.kafka), std::back_inserter(out));
     std::ranges::move(pool_changes(from.kafka.pools, to.kafka.pools), std::back_inserter(out));
     compare_maps(out, "kafka.config", from.kafka.config, to.kafka.config);

@@ -159,27 +159,6 @@ void check_replication(const Document& document, Findings& out) {
 
 }  // namespace
 
-std::array<std::pair<std::string_view, std::string>, 14> settings_of(const Security& security) {
-    return {{{"tls.certificates", security.certificates},
-             {"tls.replication", security.replication_tls ? "true" : ""},
-             {"tls.replicationPort", security.replication_port == ports::kReplication
-                                         ? ""
-                                         : std::to_string(security.replication_port)},
-             {"tls.replicationMoves", security.replication_moves ? "true" : ""},
-             {"tls.controllerPort", security.controller_port == ports::kController
-                                        ? ""
-                                        : std::to_string(security.controller_port)},
-             {kSharedListenerSettingsKey, security.shares_listener_settings ? "true" : ""},
-             {"tls.zookeeper", security.zookeeper_tls ? "true" : ""},
-             {"tls.zookeeperMoves", security.zookeeper_moves ? "true" : ""},
-             {"kerberos.realm", security.realm},
-             {kKdcKey, join(security.kdcs, ", ")},
-             {"kerberos.keytab", security.keytab},
-             {"oauth.issuer", security.oauth_issuer},
-             {"oauth.keys", security.oauth_keys},
-             {"oauth.audience", security.oauth_audience}}};
-}
-
 std::string path_for(std::string path, std::string_view node) {
     boost::replace_all(path, "{node}", node);
     return path;
@@ -187,7 +166,7 @@ std::string path_for(std::string path, std::string_view node) {
 
 void check_security(const Document& document, Findings& out) {
     check_authorization(document, out);
-    check_vault(document.security, out);
+    check_vault(document, out);
     check_kerberos(document.security, out);
     check_oauth(document.security, out);
     check_needs(document, out);

@@ -37,7 +37,7 @@ void check_listeners(const Kafka& kafka, Findings& out);
 void check_quorum(const Document& document, Findings& out);
 // What is asked for above, and what those listeners need for it.
 void check_security(const Document& document, Findings& out);
-void check_vault(const Security& security, Findings& out);
+void check_vault(const Document& document, Findings& out);
 void check_pools(const Document& document, Findings& out);
 void check_storage(const std::string& list, const std::vector<std::string>& dirs, Findings& out);
 // Values of `config:` that do not fit to the cluster's size or to each other.

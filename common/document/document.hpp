@@ -142,12 +142,6 @@ struct Security {
 // By their keys.
 std::array<std::pair<std::string, std::string>, 3> metrics_files(const Metrics& metrics);
 
-// Each by its key, as text; empty where it is not set.
-constexpr std::string_view kKdcKey = "kerberos.kdc";
-std::array<std::pair<std::string_view, std::string>, 14> settings_of(const Security& security);
-// Behind "secrets.vault.".
-std::array<std::pair<std::string_view, std::string>, 7> settings_of(const Vault& vault);
-
 // "/etc/kafka/{node}.keytab" -> "/etc/kafka/kafka-0.keytab"
 std::string path_for(std::string path, std::string_view node);
 

@@ -8,8 +8,6 @@
 
 namespace ballast::document {
 
-inline constexpr const char* kSharedListenerSettingsKey = "tls.sharedListenerSettings";
-
 // Whether an open listener has a setting only under its other name. Such a setting applies only
 // with Security::shares_listener_settings, so that a configuration of 0.3.0 keeps its meaning.
 bool needs_shared_listener_settings(const Document& document);

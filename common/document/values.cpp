@@ -10,12 +10,6 @@
 namespace ballast::document {
 namespace {
 
-const SchemaKey* find_key(const std::string& path) {
-    const auto keys = schema();
-    const auto at = std::ranges::find(keys, path, &SchemaKey::path);
-    return at == keys.end() ? nullptr : &*at;
-}
-
 bool is_group(const std::string& path) {
     return std::ranges::any_of(
         schema(), [&](const SchemaKey& key) { return key.path.starts_with(path + "."); });
@@ -76,12 +70,14 @@ void walk(Document& document, const std::string& path, const yaml::Node& node, R
             continue;  // a place for anchors, as in Compose files
         }
         const auto full = child(path, entry.key);
-        if (const auto* key = find_key(full)) {
+        if (const auto* key = row_of(full); key != nullptr && key->path == full) {
             if (entry.value.kind == yaml::Kind::null && key->type != "map") {
                 out.add(entry.position, full, "has no value",
                         fmt::format("set a value of type {}, or remove the key", key->type));
             } else {
-                key->read(document, full, entry.value, out);
+                // Any key of this section turns the authorizer on.
+                document.authorization.is_on |= section_of(full) == "authorization";
+                key->value.read(document, full, entry.value, out);
             }
         } else if (!is_group(full)) {
             out.add(entry.position, full, "unknown key", hint_for_unknown(path, entry.key));

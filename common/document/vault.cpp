@@ -8,6 +8,7 @@
 #include "common/base/alphanumeric.hpp"
 #include "common/base/text.hpp"
 #include "common/document/checks.hpp"
+#include "common/document/schema.hpp"
 #include "common/net/address.hpp"
 
 namespace ballast::document {
@@ -46,14 +47,14 @@ void check_login(const Vault& vault, Findings& out) {
 
 }  // namespace
 
-std::array<std::pair<std::string_view, std::string>, 7> settings_of(const Vault& vault) {
-    return {{{"address", vault.address},
-             {"ca", vault.ca},
-             {"namespace", vault.name_space},
-             {"login", vault.login},
-             {"mount", vault.mount},
-             {"role", vault.role},
-             {"credentials", vault.credentials}}};
+std::vector<std::string> vault_settings(const Document& document) {
+    std::vector<std::string> values;
+    for (const auto& key : schema()) {
+        if (key.path.starts_with("secrets.vault.")) {
+            values.push_back(key.value.show(document));
+        }
+    }
+    return values;
 }
 
 std::optional<VaultPlace> vault_place(const std::string& value, std::string_view node) {
@@ -84,10 +85,10 @@ std::optional<VaultAddress> parse_vault_address(std::string_view url) {
     return VaultAddress{.tls = found.tls, .host = server->address, .port = server->port};
 }
 
-void check_vault(const Security& security, Findings& out) {
+void check_vault(const Document& document, Findings& out) {
+    const auto& security = document.security;
     const auto& vault = security.vault;
-    const bool is_set = std::ranges::any_of(
-        settings_of(vault), [](const auto& setting) { return !setting.second.empty(); });
+    const bool is_set = !join(vault_settings(document), "").empty();
     for (const auto& [key, value] : {std::pair("tls.certificates", security.certificates),
                                      std::pair("kerberos.keytab", security.keytab)}) {
         const auto place = vault_place(value, "kafka-0");

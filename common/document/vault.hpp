@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "common/document/document.hpp"
 
@@ -26,5 +27,8 @@ struct VaultAddress {
 // "https://vault.example.org:8200". In clear only where nobody off this machine hears it. Empty: it
 // is none.
 std::optional<VaultAddress> parse_vault_address(std::string_view url);
+
+// The value of each key below `secrets.vault`. It is empty for a key that is not set.
+std::vector<std::string> vault_settings(const Document& document);
 
 }  // namespace ballast::document

@@ -3,28 +3,25 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 #include <functional>
 #include <iomanip>
 #include <sstream>
 
 #include "common/base/text.hpp"
+#include "common/document/schema.hpp"
 #include "common/document/secrets.hpp"
 #include "common/yaml/yaml.hpp"
 
 namespace ballast::cli {
 namespace {
 
-// Their keys have dots of their own.
-constexpr std::array<std::string_view, 2> kMaps{"kafka.config.", "zookeeper.config."};
-
 std::vector<std::string> steps_of(const std::string& key) {
-    for (const auto map : kMaps) {
-        if (key.starts_with(map) && key.size() > map.size()) {
-            auto steps = split(map.substr(0, map.size() - 1), '.');
-            steps.push_back(std::string_view(key).substr(map.size()));
-            return {steps.begin(), steps.end()};
-        }
+    // The keys in a map have dots of their own.
+    if (const auto* const row = document::row_of(key);
+        row != nullptr && row->type == "map" && key.size() > row->path.size() + 1) {
+        auto steps = split(row->path, '.');
+        steps.push_back(std::string_view(key).substr(row->path.size() + 1));
+        return {steps.begin(), steps.end()};
     }
     const auto steps = split(key, '.');
     return {steps.begin(), steps.end()};

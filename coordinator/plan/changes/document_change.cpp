@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 #include <set>
 
 #include "common/base/setting_value.hpp"
@@ -18,6 +17,7 @@
 #include "common/document/members.hpp"
 #include "common/document/pools.hpp"
 #include "common/document/protocol_version.hpp"
+#include "common/document/schema.hpp"
 #include "common/document/security_mode.hpp"
 #include "common/kafka/state_topics.hpp"
 #include "coordinator/guard/risky_settings.hpp"
@@ -30,52 +30,43 @@
 namespace ballast::coordinator {
 namespace {
 
-// For one key, or for a section if it ends with a dot. The first that fits counts.
+using document::Restarts;
+
 struct Rule {
-    std::string_view key;
     std::string_view restarts;
     std::string_view refusal;  // empty: the restart is all that it takes
 };
-constexpr std::array<std::string_view, 3> kJavaKeys{"kafka.jvm.home", "controllers.jvm.home",
-                                                    "zookeeper.jvm.home"};
-constexpr auto kRules = std::to_array<Rule>({
-    {"name", "", "a cluster cannot be renamed"},
-    {"kafka.replicas", "",
-     "change the number of brokers with `ballast scale kafka N`, or with `ballast apply` and no "
-     "other change"},
-    {"kafka.pools", "", "change the pools in your values, and run `helm upgrade` with -f"},
-    {"zookeeper.replicas", "",
-     "run `ballast scale zookeeper N`, which adds or removes servers one at a time"},
-    {"controllers.replicas", "",
-     "run `ballast scale controllers N`, which adds or removes voters one at a time"},
-    {"controllers.", "controller", ""},
-    {"healing.", "none", ""},
-    {"canary.", "none", ""},
-    {"security", "none", ""},
-    {"metrics.rules.kafka", "kafka", ""},
-    {"metrics.rules.zookeeper", "zookeeper", ""},
-    {"metrics.", "all", ""},
-    {"kafka.", "kafka", ""},
-    {"zookeeper.", "zookeeper", ""},
-    {"logging.", "all", ""},
-    {"authorization.", "kafka", ""},
-    {"tls.zookeeper", "all", ""},
-    {"tls.zookeeperMoves", "zookeeper", ""},
-    {"tls.", "kafka", ""},
-    {"kerberos.", "kafka", ""},
-    {"oauth.", "kafka", ""},
-    {"secrets.", "kafka", ""},
-});
+
+std::string_view restarts_word(Restarts restarts) {
+    switch (restarts) {
+        case Restarts::nothing:
+            return "none";
+        case Restarts::brokers:
+        case Restarts::brokers_and_controllers:
+            return "kafka";
+        case Restarts::controllers:
+            return "controller";
+        case Restarts::servers:
+            return "zookeeper";
+        case Restarts::all:
+            break;
+    }
+    return "all";
+}
 
 Rule rule_for(std::string_view key, Deployment deployment) {
-    if (deployment == Deployment::kubernetes && std::ranges::count(kJavaKeys, key) != 0) {
-        return {key, "", "in Kubernetes, the image supplies Java; use another image"};
+    const auto* const row = document::row_of(key);
+    if (row == nullptr) {
+        return {"", "this version of Ballast cannot change this key"};
     }
-    const auto* const found = std::ranges::find_if(kRules, [&](const Rule& rule) {
-        return rule.key.ends_with('.') ? key.starts_with(rule.key) : key == rule.key;
-    });
-    return found != kRules.end() ? *found
-                                 : Rule{key, "", "this version of Ballast cannot change this key"};
+    if (deployment == Deployment::kubernetes && row->path.ends_with(".jvm.home")) {
+        return {"", "in Kubernetes, the image supplies Java; use another image"};
+    }
+    // A refusal does not extend to the entries of a key.
+    if (!row->change.refusal.empty() && key == row->path) {
+        return {"", row->change.refusal};
+    }
+    return {restarts_word(row->change.restarts), ""};
 }
 
 bool restarts_node(const DocumentChange::Difference& difference, const NodeView& node) {
@@ -256,10 +247,8 @@ bool keeps_min_isr(const document::Document& from, const document::Document& to)
 }  // namespace
 
 bool is_for_controllers(std::string_view key) {
-    return key == "kafka.version" || key == "kafka.plugins" || key == "metrics.rules.kafka" ||
-           key.starts_with("kafka.config.") || key.starts_with("authorization.") ||
-           key.starts_with("tls.replication") || key == "tls.controllerPort" ||
-           key == document::kSharedListenerSettingsKey;
+    const auto* const row = document::row_of(key);
+    return row != nullptr && row->change.restarts == Restarts::brokers_and_controllers;
 }
 
 bool DocumentChange::may_lose() const {

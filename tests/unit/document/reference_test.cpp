@@ -2,8 +2,11 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
+#include <iterator>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "common/base/text.hpp"
 #include "common/cluster/roles.hpp"
@@ -145,13 +148,22 @@ the listeners `controller` and `controller2` are reserved too. A `listener.name.
 gets a warning.
 )md";
 
+std::string_view heading_of(const SchemaKey& key) {
+    return key.path.contains('.') ? section_of(key.path) : "Top level";
+}
+
 // One table for each top-level section.
 std::string key_tables() {
+    std::vector<SchemaKey> keys;
+    for (const bool is_nested : {false, true}) {
+        std::ranges::copy_if(schema(), std::back_inserter(keys), [&](const SchemaKey& key) {
+            return key.path.contains('.') == is_nested;
+        });
+    }
     std::string text;
     std::string_view section;
-    for (const auto& key : schema()) {
-        const auto top = key.path.contains('.') ? key.path.substr(0, key.path.find('.'))
-                                                : std::string_view("Top level");
+    for (const auto& key : keys) {
+        const auto top = heading_of(key);
         if (top != section) {
             section = top;
             text += fmt::format(
@@ -161,7 +173,7 @@ std::string key_tables() {
         }
         text += fmt::format("| `{}` | {} | {} | {} | {} | {} |\n", key.path, key.type,
                             key.default_value.empty() ? "Required" : key.default_value, key.allowed,
-                            key.doc, key.change);
+                            key.doc, key.change.text);
     }
     return text;
 }
@@ -180,7 +192,8 @@ std::string reserved_key_table(Role role) {
 TEST(Reference, EveryKeyIsDescribed) {
     for (const auto& key : schema()) {
         EXPECT_TRUE(key.doc.ends_with('.')) << key.path << " needs a description";
-        EXPECT_FALSE(key.type.empty() || key.allowed.empty() || key.change.empty()) << key.path;
+        EXPECT_FALSE(key.type.empty() || key.allowed.empty() || key.change.text.empty())
+            << key.path;
     }
     for (const auto role : kZooKeepersRoles) {
         for (const auto& owned : owned_keys(role)) {
