@@ -1,6 +1,6 @@
 ballast_test(stored_test SOURCES directory_migration_test.cpp drained_test.cpp healing_test.cpp joined_test.cpp maintained_test.cpp
     migrating_test.cpp mirrored_test.cpp owned_test.cpp pooled_test.cpp probed_test.cpp records_test.cpp repairing_test.cpp
-    secured_test.cpp splitting_test.cpp stored_test.cpp switched_test.cpp upgraded_test.cpp
+    secured_test.cpp splitting_test.cpp stored_test.cpp strict_test.cpp switched_test.cpp upgraded_test.cpp
   DEPS ballast_agent_events ballast_agent_preparation ballast_cli ballast_coordinator_api
     ballast_coordinator_identity ballast_coordinator_mirror_rules
     ballast_coordinator_reconcile ballast_coordinator_store ballast_coordinator_upkeep_rules
