@@ -1,5 +1,5 @@
 ballast_add_folders(init config extensions secrets logs events health recovery facts process node archive upgrade jmx
-  metrics relay canary symptoms api)
+  metrics relay canary symptoms acls api)
 
 ballast_executable(ballast-agent IO
   SOURCES agent.cpp agent_upgrade.cpp agent_view.cpp dead_broker.cpp init_reports.cpp

@@ -38,8 +38,6 @@ Agent::Agent(Inputs inputs)
              .node = in_.identity.name,
              .format = in_.settings.log_format}),
       events_(event_store(in_.folders.log(), in_.identity.name)),
-      intake_(loop_.get_executor(), clock_, logs_,
-              [this](const LogEntry& entry) { on_entry(entry); }),
       journal_(
           loop_.get_executor(), disk_, in_.folders.journal(),
           [this](const Error& error) { node_.on_journal(std::unexpected(error)); },
@@ -128,6 +126,8 @@ Agent::Agent(Inputs inputs)
                return take_offer(std::move(command), std::move(document));
            },
            [this](Peers peers) { return take_peers(std::move(peers)); }},
+      intake_(loop_.get_executor(), clock_, logs_, api_.acls,
+              [this](const LogEntry& entry) { on_entry(entry); }),
       servers_(loop_.get_executor(), api_,
                {.identity = in_.identity,
                 .web = in_.settings.web,
@@ -199,6 +199,7 @@ int Agent::run() {
     // Before anything else: one that dies in its first moments counts, too.
     before_ = own_life_.begin(init_name(static_cast<std::uint32_t>(::getppid())), clock_.wall());
     open_client_gate(in_.identity);
+    net::co_spawn(loop_, api_.acls.keep_restoring(), net::detached);
     init_.start();
     loop_.run();
     disk_.join();
@@ -462,21 +463,6 @@ void Agent::after(std::chrono::seconds delay, std::function<void()> then) {
             then();
         }
     });
-}
-
-void Agent::tell(const NodeEvent& event) {
-    events_.append(to_entry(event));
-    log(fmt::format("{} {}{}{}{}", event.state, event.code, event.code.empty() ? "" : " ",
-                    event.message, event.by.empty() ? "" : " (by " + event.by + ")"));
-}
-
-void Agent::tell_action(const std::string& code, const std::string& what) {
-    tell({.at = clock_.wall(),
-          .kind = EventKind::action,
-          .state = std::string(to_string(node_.state())),
-          .code = code,
-          .message = what,
-          .by = {}});
 }
 
 void Agent::log(const std::string& line) const {

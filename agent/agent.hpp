@@ -75,7 +75,6 @@ class Agent {
     boost::asio::steady_timer timer_;
     LogStore logs_;
     LogStore events_;
-    LogIntake intake_;
     AgentMetrics metrics_;
     JournalKeeper journal_;
     Node node_;
@@ -90,6 +89,7 @@ class Agent {
     SymptomWatch symptoms_;
     JvmWatch jvm_watch_;
     ApiParts api_;
+    LogIntake intake_;
     RegistrationWatch registrations_;
     Servers servers_;
     JvmLife life_;

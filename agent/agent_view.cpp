@@ -1,4 +1,6 @@
 // What the agent tells of its node, and of the agent before it.
+#include <fmt/format.h>
+
 #include "agent/agent.hpp"
 #include "common/base/process_identity.hpp"
 #include "common/cluster/roles.hpp"
@@ -54,6 +56,21 @@ NodeReport Agent::report() const {
              .since = before_.deaths.last});
     }
     return report;
+}
+
+void Agent::tell(const NodeEvent& event) {
+    events_.append(to_entry(event));
+    log(fmt::format("{} {}{}{}{}", event.state, event.code, event.code.empty() ? "" : " ",
+                    event.message, event.by.empty() ? "" : " (by " + event.by + ")"));
+}
+
+void Agent::tell_action(const std::string& code, const std::string& what) {
+    tell({.at = clock_.wall(),
+          .kind = EventKind::action,
+          .state = std::string(to_string(node_.state())),
+          .code = code,
+          .message = what,
+          .by = {}});
 }
 
 ProbeInput Agent::probes(const NodeReport& report) const {

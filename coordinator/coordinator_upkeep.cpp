@@ -21,6 +21,7 @@
 #include "coordinator/upkeep/revocation_keeper.hpp"
 #include "coordinator/upkeep/slow_broker_keeper.hpp"
 #include "coordinator/upkeep/state_keeper.hpp"
+#include "coordinator/usage/acl_observation_keeper.hpp"
 #include "coordinator/usage/client_load_keeper.hpp"
 
 namespace ballast::coordinator {
@@ -86,10 +87,11 @@ void Coordinator::start_upkeep() {
                                         return begin_unasked(std::move(wanted));
                                     }}),
                   rethrow_failure);
-    net::co_spawn(
-        loop_,
-        keep_client_load(api_, api_.usage, [this](const std::string& event) { tell(event); }),
-        rethrow_failure);
+    for (const auto keep : {keep_client_load, keep_acl_observation}) {
+        net::co_spawn(loop_,
+                      keep(api_, api_.usage, [this](const std::string& event) { tell(event); }),
+                      rethrow_failure);
+    }
     net::co_spawn(loop_,
                   keep_slow_brokers_out({.upkeep = upkeep_parts(NoticesOf::slow_brokers),
                                          .book = std::as_const(operations_).book(),

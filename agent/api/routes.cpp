@@ -67,6 +67,12 @@ net::awaitable<Result<Json::Value>> post_peers(ApiParts& parts, Request request)
     co_return to_json_value(parts.report());
 }
 
+net::awaitable<Result<Json::Value>> post_acl_uses(ApiParts& parts, Request request) {
+    CO_TRY(const auto wanted, agent_api::read_acl_uses_request(request.body));
+    CO_TRY(auto uses, co_await parts.acls.observe(wanted, parts.node.report().incarnation));
+    co_return to_json_value(std::move(uses));
+}
+
 http::Handler bind(ApiParts& parts, net::awaitable<Response> (*handler)(ApiParts&, Request)) {
     return [&parts, handler](Request request) { return handler(parts, std::move(request)); };
 }
@@ -106,6 +112,7 @@ std::vector<http::Route> make_routes(ApiParts& parts) {
         json_route(parts, "POST", "/v1/members", post_members),
         json_route(parts, "DELETE", "/v1/controllers", delete_controllers),
         json_route(parts, "POST", "/v1/partition-versions", post_partition_versions),
+        json_route(parts, "POST", "/v1/acl-uses", post_acl_uses),
         json_route(parts, "POST", "/v1/retirement", post_retirement),
         {"POST", "/v1/peers", Role::operator_, json_handler(parts, post_peers),
          std::size_t{1} << 20U},

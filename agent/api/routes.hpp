@@ -6,6 +6,7 @@
 #include <functional>
 #include <vector>
 
+#include "agent/acls/acl_observer.hpp"
 #include "agent/api/coordinator_fence.hpp"
 #include "agent/api/drain_routes.hpp"
 #include "agent/api/revocation_copy.hpp"
@@ -59,6 +60,8 @@ struct ApiParts {
     DrainRoutes drains{folders.state(), disk};
     RevocationCopy revocations{folders, node.identity(), disk};
     CanaryProber prober{clock, log_readers, folders, node.identity()};
+    AclObserver acls{clock, disk, folders.run() / "authorizer-level",
+                     AuthorizerLevel::of(node.identity())};
     bool is_terminating = false;  // Its pod or service has received a stop signal.
     StartRequests start_requests = {};
     std::map<std::string, WallTime> listener_certificates = {};  // Their expiry, by listener.

@@ -11,10 +11,17 @@ constexpr std::chrono::milliseconds kSilence{200};
 }  // namespace
 
 LogIntake::LogIntake(boost::asio::any_io_executor executor, const Clock& clock, LogStore& store,
-                     std::function<void(const LogEntry&)> on_entry)
-    : clock_(clock), store_(store), on_entry_(std::move(on_entry)), silence_(std::move(executor)) {}
+                     AclObserver& acls, std::function<void(const LogEntry&)> on_entry)
+    : clock_(clock),
+      store_(store),
+      acls_(acls),
+      on_entry_(std::move(on_entry)),
+      silence_(std::move(executor)) {}
 
 void LogIntake::take(const LogEntry& entry) {
+    if (acls_.consumes(entry)) {
+        return;
+    }
     if (is_refusal_of_revoked_user(entry)) {
         if (const auto summary = refusals_.shorten(entry, clock_.steady())) {
             take(*summary);
@@ -43,6 +50,7 @@ void LogIntake::add(const init::Log& log) {
 }
 
 void LogIntake::add_dropped(std::uint64_t lines) {
+    acls_.on_dropped_lines();
     take({.time = clock_.wall(),
           .level = LogLevel::warn,
           .logger = "ballast",

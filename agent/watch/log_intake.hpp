@@ -6,6 +6,7 @@
 #include <functional>
 #include <optional>
 
+#include "agent/acls/acl_observer.hpp"
 #include "agent/logs/container_log.hpp"
 #include "agent/logs/log_parser.hpp"
 #include "agent/logs/log_store.hpp"
@@ -20,7 +21,7 @@ class LogIntake {
   public:
     // `on_entry` is called after the entry was stored.
     LogIntake(boost::asio::any_io_executor executor, const Clock& clock, LogStore& store,
-              std::function<void(const LogEntry&)> on_entry);
+              AclObserver& acls, std::function<void(const LogEntry&)> on_entry);
 
     // From now on entries also go to standard output, which is a container's log.
     void copy_to_container_log();
@@ -35,6 +36,7 @@ class LogIntake {
   private:
     const Clock& clock_;
     LogStore& store_;
+    AclObserver& acls_;
     std::function<void(const LogEntry&)> on_entry_;
     LogParser out_{"stdout"};
     LogParser err_{"stderr"};

@@ -17,18 +17,6 @@ void members(auto& json, CanaryProbe& probe) {
     json("retransmissions", probe.retransmissions);
 }
 
-namespace {
-
-template <class T>
-Result<T> read_probe_message(std::string_view text) {
-    TRY(const auto json, parse_json(text));
-    T value;
-    TRY_VOID(MemberReader::read_object(json, JsonView(json), value));
-    return value;
-}
-
-}  // namespace
-
 Json::Value to_json_value(ProbeRequest request) {
     return MemberWriter::to_value(request);
 }
@@ -38,11 +26,11 @@ Json::Value to_json_value(CanaryProbe probe) {
 }
 
 Result<ProbeRequest> read_probe_request(std::string_view json) {
-    return read_probe_message<ProbeRequest>(json);
+    return read_message<ProbeRequest>(json);
 }
 
 Result<CanaryProbe> read_canary_probe(std::string_view json) {
-    return read_probe_message<CanaryProbe>(json);
+    return read_message<CanaryProbe>(json);
 }
 
 }  // namespace ballast::agent_api

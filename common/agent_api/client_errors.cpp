@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/agent_api/acl_uses.hpp"
 #include "common/base/bytes.hpp"
 #include "common/base/text.hpp"
 #include "common/base/utf8.hpp"
@@ -27,46 +28,20 @@ std::string take_bean_value(std::string_view& rest) {
     return value;
 }
 
+std::string short_text(std::string_view text) {
+    constexpr std::size_t kLongestPart = 256;
+    return std::string(utf8_prefix(valid_utf8(text.substr(0, 2 * kLongestPart)), kLongestPart));
+}
+
 // Returns the text before `end`, and leaves what follows it in `rest`.
 std::optional<std::string> take_until(std::string_view& rest, std::string_view end) {
-    constexpr std::size_t kLongestPart = 256;
     const auto at = rest.find(end);
     if (at == std::string_view::npos) {
         return std::nullopt;
     }
-    const auto part = valid_utf8(rest.substr(0, std::min(at, 2 * kLongestPart)));
+    auto part = short_text(rest.substr(0, at));
     rest.remove_prefix(at + end.size());
-    return std::string(utf8_prefix(part, kLongestPart));
-}
-
-// ZooKeeper's authorizer writes "IdempotentWrite", and KRaft's "IDEMPOTENT_WRITE".
-std::string as_constant(std::string_view word) {
-    std::string out;
-    for (const char c : word) {
-        const bool begins_word = !out.empty() && out.back() >= 'a' && c >= 'A' && c <= 'Z';
-        out += begins_word ? std::string{'_', c} : std::string{c};
-    }
-    return to_upper(out);
-}
-
-// "Principal = User:bob is Denied operation = WRITE from host = 10.0.0.7 on resource =
-// Topic:LITERAL:orders for request = Produce with ..."
-std::optional<Rejection> parse_denial(std::string_view rest) {
-    const auto principal = take_until(rest, " is Denied ");
-    if (!principal || !take_until(rest, "peration = ")) {
-        return std::nullopt;
-    }
-    const auto operation = take_until(rest, " from host = ");
-    const auto host = take_until(rest, " on resource = ");
-    const auto resource = take_until(rest, ":LITERAL:");
-    const auto name = take_until(rest, " for request = ");
-    if (!operation || !host || !resource || !name) {
-        return std::nullopt;
-    }
-    return Rejection{.principal = *principal,
-                     .operation = as_constant(*operation),
-                     .resource = as_constant(*resource),
-                     .name = *name};
+    return part;
 }
 
 }  // namespace
@@ -96,8 +71,11 @@ ClientName client_of_bean(std::string_view bean) {
 }
 
 std::optional<Rejection> parse_rejection(std::string_view message) {
-    if (constexpr std::string_view kDenial = "Principal = "; message.starts_with(kDenial)) {
-        return parse_denial(message.substr(kDenial.size()));
+    if (const auto decision = parse_decision(message); decision && decision->use.is_denied) {
+        return Rejection{.principal = short_text(decision->use.principal),
+                         .operation = short_text(decision->use.operation),
+                         .resource = short_text(decision->use.resource),
+                         .name = short_text(decision->use.name)};
     }
     // "[SocketServer ...] Failed authentication with name/10.0.0.7 (channelId=...) (why)"
     if (!message.starts_with("[SocketServer ") || !take_until(message, "authentication with ") ||

@@ -197,4 +197,13 @@ class MemberReader {
     }
 };
 
+// Errors: invalid.
+template <class T>
+Result<T> read_message(std::string_view text, JsonLimits limits = {}) {
+    TRY(const auto json, parse_json(text, limits));
+    T value;
+    TRY_VOID(MemberReader::read_object(json, JsonView(json), value));
+    return value;
+}
+
 }  // namespace ballast::agent_api

@@ -8,7 +8,7 @@ ballast_library(kafka
     broker_registrations.cpp find_coordinator.cpp replication_factors.cpp missing_replicas.cpp
     delete_records.cpp describe_new_groups.cpp share_group_offsets.cpp allowed_apis.cpp broker_fence.cpp
     produce.cpp stored_metadata.cpp own_changes.cpp metadata_copy.cpp partition_replicas.cpp
-    end_quorum_epoch.cpp fetch_request.cpp list_transactions.cpp list_config_resources.cpp
+    end_quorum_epoch.cpp fetch_request.cpp list_transactions.cpp list_config_resources.cpp loggers.cpp
   FAST describe_producers.cpp describe_configs.cpp describe_log_dirs.cpp describe_topic_partitions.cpp list_offsets.cpp metadata.cpp
     metadata_log.cpp offset_fetch.cpp segment_check.cpp stored_scram.cpp uuid.cpp wire_reader.cpp wire_writer.cpp
   DEPS ballast_http ballast_network PkgConfig::rdkafka IO)

@@ -7,6 +7,7 @@ ballast_library(coordinator_api IO
     operation_figures.cpp operation_requests.cpp operation_routes.cpp page_routes.cpp rebalance_routes.cpp
     revision_routes.cpp routes.cpp session_file.cpp sessions.cpp setting_routes.cpp token_file.cpp topics_answer.cpp migration_routes.cpp
     log_routes.cpp staged_routes.cpp route_guards.cpp usage_routes.cpp node_routes.cpp client_load_routes.cpp
+    acl_observation_routes.cpp
     may_stop_route.cpp maintenance_routes.cpp preview_routes.cpp
   DEPS ballast_coordinator_operation_runner ballast_coordinator_plan ballast_coordinator_web
     ballast_admin ballast_coordinator_answers ballast_coordinator_gate ballast_coordinator_usage

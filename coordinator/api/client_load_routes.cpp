@@ -101,13 +101,8 @@ MeasurementAnswer start_measurement(ApiParts& parts, http::Request request) {
         co_return http::error_response(wanted.error());
     }
     const auto view = parts.view();
-    if (view && view->agentless) {
-        co_return http::error_response(needs_agents().error());
-    }
-    if (!view || !has_fresh_metadata(*view)) {
-        co_return http::error_response(
-            503, "NO_VIEW",
-            "the coordinator has no current metadata from Kafka; see `ballast health`");
+    if (auto refusal = refuse_measuring(view.get())) {
+        co_return *std::move(refusal);
     }
     wanted->caller = request.peer.name.empty() ? request.peer.address : request.peer.name;
     if (const auto allowed = check_may_measure(*view, parts.usage, wanted->by); !allowed) {
@@ -135,6 +130,18 @@ MeasurementAnswer cancel_measurement(ApiParts& parts, http::Request request) {
 }
 
 }  // namespace
+
+std::optional<http::Response> refuse_measuring(const ClusterView* view) {
+    if (view != nullptr && view->agentless) {
+        return http::error_response(needs_agents().error());
+    }
+    if (view == nullptr || !has_fresh_metadata(*view)) {
+        return http::error_response(
+            503, "NO_VIEW",
+            "the coordinator has no current metadata from Kafka; see `ballast health`");
+    }
+    return std::nullopt;
+}
 
 std::vector<ApiOperation> make_client_load_rows(ApiParts& parts) {
     auto start = api_row(parts, "POST", "/v1/usage/clients", start_measurement, "measureClients",

@@ -9,6 +9,7 @@
 #include <optional>
 
 #include "common/http/envelope.hpp"
+#include "coordinator/api/acl_observation_routes.hpp"
 #include "coordinator/api/admin_rows.hpp"
 #include "coordinator/api/client_load_routes.hpp"
 #include "coordinator/api/document_routes.hpp"
@@ -428,8 +429,8 @@ std::vector<ApiOperation> make_api_operations(ApiParts& parts) {
     };
     for (const auto rows :
          {make_operation_rows, make_document_rows, make_revision_rows, make_setting_rows,
-          make_admin_rows, make_log_rows, make_usage_rows, make_client_load_rows, make_node_rows,
-          make_maintenance_rows, make_preview_rows}) {
+          make_admin_rows, make_log_rows, make_usage_rows, make_client_load_rows,
+          make_acl_observation_rows, make_node_rows, make_maintenance_rows, make_preview_rows}) {
         std::ranges::move(rows(parts), std::back_inserter(operations));
     }
     operations.push_back(get("/openapi.json", {}, "getDocument",

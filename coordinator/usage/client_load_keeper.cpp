@@ -3,19 +3,18 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <boost/asio/co_spawn.hpp>
-#include <boost/asio/this_coro.hpp>
 #include <utility>
 
+#include "common/base/collect.hpp"
 #include "common/document/protocol_version.hpp"
 #include "common/http/target.hpp"
 #include "common/net/pause.hpp"
 #include "coordinator/agents/broker_channel.hpp"
 #include "coordinator/guard/requests.hpp"
 #include "coordinator/inventory/temporary_quota.hpp"
-#include "coordinator/plan/changes/generations.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/health/client_errors.hpp"
+#include "coordinator/usage/node_questions.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -101,39 +100,22 @@ class ClientLoadKeeper {
     }
 
   private:
-    static constexpr kafka::CallLimit kLimit{.time = 5s};
-
     const GateParts& parts_;
     std::function<void(const std::string&)> tell_;
 
-    template <class T>
-    net::awaitable<Result<T>> ask(BrokerChannel::Use use, kafka::ApiKey key, std::string body,
-                                  Result<T> (*decode)(std::string_view)) {
-        const auto view = parts_.view();
-        CO_TRY_VOID(check_not_replaced(*view));
-        auto* const agent = has_fresh_metadata(*view) ? parts_.agent(view->kafka.from) : nullptr;
-        if (agent == nullptr) {
-            co_return fail(ErrorKind::unreachable, "no broker responds; see `ballast health`");
-        }
-        BrokerChannel channel(*agent, use);
-        kafka::Exchange exchange(channel, "ballast-coordinator");
-        CO_TRY_VOID(co_await exchange.negotiate(kLimit));
-        co_return co_await exchange.ask(key, std::move(body), decode, kLimit);
-    }
-
     net::awaitable<Result<SplitQuotas>> read_quotas() {
-        CO_TRY(auto quotas,
-               co_await ask(BrokerChannel::Use::reads, kafka::ApiKey::describe_client_quotas,
-                            kafka::encode_describe_client_quotas(),
-                            kafka::decode_describe_client_quotas));
+        CO_TRY(auto quotas, co_await ask_responding_broker(parts_, BrokerChannel::Use::reads,
+                                                           kafka::ApiKey::describe_client_quotas,
+                                                           kafka::encode_describe_client_quotas(),
+                                                           kafka::decode_describe_client_quotas));
         co_return split_quotas(std::move(quotas));
     }
 
     net::awaitable<Result<void>> change(guard::QuotaChange quota) {
         CO_TRY(const auto approved, guard::approve(std::move(quota), {}));
-        co_return co_await ask(BrokerChannel::Use::changes, kafka::ApiKey::alter_client_quotas,
-                               guard::request_for(std::span(&approved, 1)),
-                               kafka::decode_alter_client_quotas);
+        co_return co_await ask_responding_broker(
+            parts_, BrokerChannel::Use::changes, kafka::ApiKey::alter_client_quotas,
+            guard::request_for(std::span(&approved, 1)), kafka::decode_alter_client_quotas);
     }
 
     // A KRaft broker learns of a change a moment after the controller has accepted it.
@@ -195,23 +177,10 @@ class ClientLoadKeeper {
     // Reads all brokers at once, so that their rates cover the same seconds.
     net::awaitable<void> read_brokers(
         std::function<void(const std::string&, const Result<ClientReading>&)> take) {
-        const auto executor = co_await net::this_coro::executor;
-        std::size_t open = 0;
-        for (const auto* const node : nodes_of(*parts_.view(), Role::kafka)) {
-            ++open;
-            net::co_spawn(executor, read_clients_of(parts_, node->name),
-                          [&open, &take, name = node->name](const std::exception_ptr& thrown,
-                                                            const Result<ClientReading>& reading) {
-                              if (thrown) {
-                                  std::rethrow_exception(thrown);
-                              }
-                              take(name, reading);
-                              --open;
-                          });
-        }
-        while (open > 0) {
-            co_await async_pause(20ms);
-        }
+        co_await ask_nodes_at_once<ClientReading>(
+            to_vector(nodes_of(*parts_.view(), Role::kafka), &NodeView::name),
+            [this](const std::string& broker) { return read_clients_of(parts_, broker); },
+            std::move(take));
     }
 };
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <deque>
+#include <memory>
 #include <optional>
 #include <string>
 #include <unordered_map>
@@ -9,6 +10,7 @@
 #include "coordinator/model/cluster_view.hpp"
 #include "coordinator/usage/client_load.hpp"
 #include "coordinator/usage/lag_tracker.hpp"
+#include "coordinator/usage/missing_acls.hpp"
 
 namespace ballast::coordinator {
 
@@ -46,6 +48,7 @@ struct Usage {
     bool wants_topics = false;
     std::vector<Notice> topic_notices;  // about the errors that this measurement gets
     std::optional<ClientMeasurement> clients;
+    std::shared_ptr<AclObservation> acls;
 };
 
 }  // namespace ballast::coordinator

@@ -91,17 +91,18 @@ authorization: {allowEveryoneIfNoAclFound: true}
     ASSERT_TRUE(cluster.create_topic("orders"));
     ASSERT_TRUE(cluster.create_topic("others"));
     const auto looks =
-        start_command(cluster.command_line("acl", {"missing", "--for", "60s", "--allow", "--yes"}));
+        start_command(cluster.command_line("acl", {"missing", "--for", "10m", "--allow", "--yes"}));
     const auto may_write = [&](const char* topic) {
         const auto written =
             run_command(cluster.command_line("kafka", {"console-producer", "--topic", topic}),
                         Seconds{60}, "x\n");
         return written.exit_code == 0 && !written.err.contains("AUTHORIZATION_FAILED");
     };
-    const auto seen = [&] {
-        return cluster.ballast("logs", {"kafka-0"}).out.contains("Topic:LITERAL:orders");
-    };
-    EXPECT_TRUE(eventually([&] { return may_write("orders") && seen(); }));
+    ASSERT_TRUE(eventually([&] {
+        return cluster.ballast("log-level", {"kafka-0", "kafka.authorizer.logger"})
+            .out.contains("DEBUG");
+    }));
+    EXPECT_TRUE(may_write("orders"));
     send_signal(looks, SIGINT);
     EXPECT_EQ(wait_command(looks, Seconds{60}), 0);
     EXPECT_THAT(cluster.ballast("acl", {"list"}).out, HasSubstr("User:ANONYMOUS"));

@@ -40,7 +40,7 @@ INCLUDES = [
 # These read messages of Kafka or the JVM, apart from errors.cpp, which only extracts a hint.
 READS_MESSAGES = ["coordinator/cli/output/errors", "common/agent_api/client_errors",
                   "coordinator/admin/(cluster_kafka|support/thread_dump|topics/refusals)",
-                  "coordinator/agents/setting_rules", "coordinator/cli/security/acl_uses",
+                  "coordinator/agents/setting_rules", "common/agent_api/acl_uses",
                   "coordinator/plan/stops/requested_stop"]  # It finds the command that a user would paste from an advice.
 
 # (files, call, except for files, why)
@@ -71,7 +71,7 @@ CALLS = [
           ("throttle", "coordinator/agents/replica_moves"),
           ("cordon", "coordinator/reconcile/actions/cordon_actions"),
           ("canary", "agent/canary/canary_topic|coordinator/(platform/attached/direct_canary|agents/replica_moves)"),
-          ("log_level", "coordinator/admin/support/broker_loggers"),
+          ("log_level", "common/kafka/loggers"),
           ("certificate_reload", "agent/watch/listener_renewal"),
           ("journaled", "coordinator/agents/(broker_settings|replica_moves)|agent/relay/quorum_settings"),
       ]),

@@ -4,18 +4,17 @@
 
 #include <boost/asio/awaitable.hpp>
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "common/agent_api/agent.hpp"
 #include "common/base/result.hpp"
+#include "common/kafka/loggers.hpp"
 
 namespace ballast {
 
-// Level by logger: those that the broker has made so far; "root" is above all.
-using Loggers = std::map<std::string, std::string>;
+using kafka::Loggers;
 
 // The level in upper case. DEFAULT means the level of the parent logger. Errors: invalid.
 Result<std::string> check_logger_level(const std::string& word);

@@ -6,6 +6,7 @@
 #include "common/base/display_width.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
+#include "common/base/units.hpp"
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/reporting.hpp"
@@ -90,9 +91,25 @@ Result<int> run_acl_missing(const Reader& read, const ClusterChoice& choice, Ter
                        "NOT_CONFIRMED"});
     }
     TRY_VOID(read_acls(choice));  // refused where nobody asks for any
-    TRY(const auto missing, missing_acls(read.duration("for"), choice, terminal));
+    TRY(const auto observed, observe_requests(read.duration("for"), choice, terminal));
+    TRY(const auto missing,
+        observed["acls"].empty() ? std::vector<Acl>() : acls_from_json(observed["acls"]));
+    if (!observed["complete"].asBool()) {
+        terminal.collect_result();
+        terminal.result() = acl_list_answer(missing);
+        terminal.result()["gaps"] = observed["gaps"];
+        if (!missing.empty() && !is_structured(read.output())) {
+            print_acls(missing, read.output(), terminal);
+        }
+        return fail(ErrorKind::unreachable,
+                    "the observation has gaps, so it cannot tell which ACLs are missing, and none "
+                    "was created; correct what the warnings name, and run the command again",
+                    "OBSERVATION_INCOMPLETE");
+    }
     if (missing.empty() && read.output() == OutputFormat::table) {
-        terminal.write("no client used a resource that has no ACL during this period\n");
+        terminal.write(
+            fmt::format("no client used a resource that has no ACL during this period ({})\n",
+                        format_duration(std::chrono::seconds{observed["seconds"].asInt()})));
         return kExitDone;
     }
     print_acls(missing, read.output(), terminal);
@@ -243,11 +260,10 @@ CommandSpec acl_missing_spec() {
         .summary = "Find client requests that no ACL covers yet",
         .text =
             "The command lists the client requests that would be denied if "
-            "allowEveryoneIfNoAclFound were false. The brokers log every request for the duration "
-            "of --for. The first ACL on a resource denies all other clients, so --allow creates "
-            "the ACLs for all observed clients together, after a confirmation. Requests that were "
-            "denied are shown as "
-            "warnings.",
+            "allowEveryoneIfNoAclFound were false. The coordinator observes all brokers and "
+            "controllers for the duration of --for. The first ACL on a resource denies all other "
+            "clients, so --allow creates the ACLs for all observed clients together, after a "
+            "confirmation. Requests that were denied are shown as warnings.",
         .options = {{.name = "for",
                      .value = duration("TIME", 1, 86'400),
                      .fallback = "30s",
@@ -257,10 +273,13 @@ CommandSpec acl_missing_spec() {
                     output({"table", "json", "yaml"})},
         .confirms = kAcceptsLockout,
         .examples = {{"ballast acl missing --for 10m", "Observe the clients for 10 minutes"}},
-        .exit_codes = {{0, "no ACLs are missing, or --allow created them"},
-                       {1, "ACLs are missing"},
-                       {3, "no broker responded"},
-                       {4, "authorization is not enabled, or --allow was not confirmed"}}};
+        .exit_codes = {
+            {0, "no ACLs are missing, or --allow created them"},
+            {1, "ACLs are missing"},
+            {3, "a node was not observed throughout, or the coordinator did not respond"},
+            {4,
+             "authorization is not enabled, another observation is running, or --allow was not "
+             "confirmed"}}};
 }
 
 CommandSpec acl_change_spec(std::string_view path, Handler run, std::string_view summary,

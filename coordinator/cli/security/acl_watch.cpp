@@ -1,82 +1,78 @@
 #include "coordinator/cli/security/acl_watch.hpp"
 
-#include <boost/asio/co_spawn.hpp>
-#include <boost/asio/io_context.hpp>
+#include <fmt/format.h>
+
+#include <set>
+#include <string>
 
 #include "common/base/clock.hpp"
+#include "common/base/display_width.hpp"
+#include "common/base/json.hpp"
 #include "common/base/units.hpp"
-#include "coordinator/admin/agents.hpp"
-#include "coordinator/admin/support/agent_log_source.hpp"
-#include "coordinator/admin/support/broker_loggers.hpp"
-#include "coordinator/cli/client/chosen_nodes.hpp"
-#include "coordinator/cli/logs/log_stream.hpp"
-#include "coordinator/cli/output/errors.hpp"
+#include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
-#include "coordinator/cli/security/acl_uses.hpp"
 #include "coordinator/host/client/interrupt_wait.hpp"
 
 namespace ballast::cli {
 namespace {
 
-constexpr const char* kLogger = "kafka.authorizer.logger";
-
-// The first that fails ends it.
-Result<void> set_level(const std::vector<NodeIdentity>& brokers, const agent_api::Agents& agents,
-                       const std::optional<std::string>& level) {
-    const std::vector<std::string> loggers{kLogger};  // outlives the calls, as `level` does
-    for (const auto& broker : brokers) {
-        boost::asio::io_context io;  // outlives the connections that the agent's client keeps
-        const auto agent = agents(broker);
-        Result<void> done =
-            fail(ErrorKind::internal, "the request to change the log level did not complete");
-        boost::asio::co_spawn(
-            io, set_loggers(*agent, broker.id, loggers, level),
-            [&done](const std::exception_ptr&, Result<void> result) { done = std::move(result); });
-        io.run();
-        if (!done) {
-            return std::unexpected(in_context(done.error(), broker.name));
+// Asks until the coordinator answers, because a short network fault must not end a long wait.
+Result<Json::Value> ask_for_observation(const Coordinator& coordinator,
+                                        const http::ClientRequest& request,
+                                        InterruptWait& interrupts) {
+    const SystemClock clock;
+    const auto end = clock.steady() + std::chrono::minutes{1};
+    for (;;) {
+        auto latest = ask_coordinator(coordinator, request);
+        if (!latest && latest.error().kind == ErrorKind::not_found) {
+            return fail(ErrorKind::unreachable, latest.error().message, latest.error().code);
+        }
+        if (latest || latest.error().kind != ErrorKind::unreachable || clock.steady() > end ||
+            interrupts.wait(std::chrono::seconds{1})) {
+            return latest;
         }
     }
-    return {};
 }
 
 }  // namespace
 
-Result<std::vector<kafka::Acl>> missing_acls(std::chrono::milliseconds time,
-                                             const ClusterChoice& choice, Terminal& terminal) {
-    TRY(auto chosen, find_nodes(choice, {}));
-    auto& brokers = chosen.nodes;
-    std::erase_if(brokers, [](const NodeIdentity& node) { return node.role != Role::kafka; });
-    TRY(const auto agents, agents_of(chosen.folder));
-    TRY(const auto source, make_agent_log_source(chosen.folder, "/v1/logs"));
-    const auto since = to_rfc3339(SystemClock().wall());
-    terminal.write_error(
-        fmt::format("the brokers log every request for {}; press Ctrl-C to stop early\n",
-                    format_duration(time)));
-    const auto begun = set_level(brokers, agents, "DEBUG");
-    if (begun) {
-        InterruptWait interrupts;
-        interrupts.wait(time);
+Result<Json::Value> observe_requests(std::chrono::milliseconds time, const ClusterChoice& choice,
+                                     Terminal& terminal) {
+    const std::string path = "/v1/acl-observations";
+    InterruptWait interrupts;
+    TRY(const auto coordinator, coordinator_of(choice));
+    Json::Value body;
+    body["seconds"] = std::chrono::ceil<std::chrono::seconds>(time).count();
+    TRY(auto latest,
+        ask_coordinator(coordinator, {.method = "POST", .target = path, .body = to_json(body)}));
+    const auto own = path + "/" + latest["id"].asString();
+    std::set<std::string> shown;
+    for (bool has_begun = false; latest["state"] != "DONE";) {
+        http::ClientRequest request{.target = own};
+        if (interrupts.wait(std::chrono::milliseconds{250})) {
+            request = {.method = "POST", .target = own + "/finish", .body = "{}"};
+        }
+        TRY(latest, ask_for_observation(coordinator, request, interrupts));
+        if (latest["state"] == "RUNNING" && !std::exchange(has_begun, true)) {
+            terminal.write_error(
+                fmt::format("observing all requests for {}; press Ctrl-C to stop early\n",
+                            format_duration(time)));
+        }
+        for (const auto& gap : latest["gaps"]) {
+            if (shown.insert(gap.asString()).second) {
+                print_warning(terminal, printable(gap.asString()));
+            }
+        }
     }
-    TRY_VOID(set_level(brokers, agents, "INFO"));
-    TRY_VOID(begun);
-    AclUses uses;
-    const auto read = stream_logs(
-        brokers, {.since = since, .grep = "rincipal = |No acl found", .level = {}, .tail = {}},
-        {.agent = *source, .offline = nullptr}, terminal,
-        [&](std::size_t, const LogLine& line) { uses.add(line.message); });
-    for (const auto& log : read) {
-        TRY_VOID(log);
+    for (const auto& denial : latest["denied"]) {
+        print_warning(terminal, "denied: " + printable(denial.asString()));
     }
-    for (const auto& denial : uses.denied()) {
-        print_warning(terminal, "denied: " + denial);
-    }
-    if (!uses.denied().empty()) {
+    if (!latest["denied"].empty()) {
         print_warning(
             terminal,
             "--allow grants none of these; use `ballast acl allow` where that is intended");
     }
-    return uses.missing();
+    return latest;
 }
 
 }  // namespace ballast::cli

@@ -1,19 +1,19 @@
-// Asks all brokers to log who does what, for a while.
+// Starts the coordinator's observation of all requests, and follows it.
 #pragma once
 
+#include <json/value.h>
+
 #include <chrono>
-#include <vector>
 
 #include "common/base/result.hpp"
-#include "common/kafka/acls.hpp"
 #include "coordinator/cli/client/cluster_choice.hpp"
 #include "coordinator/cli/output/terminal.hpp"
 
 namespace ballast::cli {
 
-// The ACLs that would let everybody go on who did something meanwhile; Ctrl-C ends it early.
-// Errors: as set_loggers(); unreachable (a broker's log is not known).
-Result<std::vector<kafka::Acl>> missing_acls(std::chrono::milliseconds time,
-                                             const ClusterChoice& choice, Terminal& terminal);
+// Returns the finished AclObservation, after printing its gaps and denied requests as warnings.
+// Ctrl-C ends it early. Errors: as ask_coordinator(); unreachable, if the observation was lost.
+Result<Json::Value> observe_requests(std::chrono::milliseconds time, const ClusterChoice& choice,
+                                     Terminal& terminal);
 
 }  // namespace ballast::cli

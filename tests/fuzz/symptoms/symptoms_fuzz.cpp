@@ -5,6 +5,7 @@
 #include <cstdlib>
 #include <string_view>
 
+#include "agent/acls/acl_tally.hpp"
 #include "agent/canary/client_ports.hpp"
 #include "agent/logs/log_parser.hpp"
 #include "agent/symptoms/client_history.hpp"
@@ -12,6 +13,7 @@
 #include "agent/symptoms/early_expiry.hpp"
 #include "agent/symptoms/log_digest.hpp"
 #include "agent/symptoms/remote_storage.hpp"
+#include "common/base/json.hpp"
 #include "common/base/properties.hpp"
 #include "common/base/utf8.hpp"
 
@@ -20,6 +22,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     const std::string_view text(reinterpret_cast<const char*>(data), size);
     LogParser parser("stdout");
     LogDigest digest;
+    AclTally tally;
     ClientHistory clients;
     EarlyExpiry expiry;
     RemoteStorageHistory remote;
@@ -28,6 +31,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         for (const auto& entry : entries) {
             digest.add(entry, now += std::chrono::seconds{10});
             clients.add_log_message(entry.message, now);
+            tally.add(entry.message);
             clients.add_warning(entry.message, entry.stack);
             expiry.add_log_message(entry.message, now);
             remote.add_log_message(entry.message, now);
@@ -41,6 +45,14 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
             std::abort();
         }
     }
+    tally.add(text);
+    const auto uses = tally.uses_after(0);
+    const auto sent = ballast::agent_api::read_acl_uses(ballast::to_json(to_json_value(uses)));
+    if (!sent || sent->uses != uses.uses) {
+        std::abort();
+    }
+    (void)ballast::agent_api::read_acl_uses(text);
+    (void)ballast::agent_api::read_acl_uses_request(text);
     const auto rebalance = ballast::agent_api::parse_rebalance(text);
     const auto rejection = ballast::agent_api::parse_rejection(text);
     if ((rebalance && !ballast::is_valid_utf8(rebalance->group + rebalance->reason)) ||

@@ -34,7 +34,7 @@ ballast_test(cli_loggers_test
   SOURCES log_level_words_test.cpp
   DEPS ballast_cli)
 ballast_test(cli_commands_test
-  SOURCES acl_uses_test.cpp import_plan_test.cpp commands_test.cpp document_edit_test.cpp program_test.cpp deadline_test.cpp reassignment_file_test.cpp several_nodes_test.cpp
+  SOURCES import_plan_test.cpp commands_test.cpp document_edit_test.cpp program_test.cpp deadline_test.cpp reassignment_file_test.cpp several_nodes_test.cpp
           confirmed_rollback_test.cpp structured_output_test.cpp
   DEPS ballast_cli)
 add_dependencies(cli_commands_test ballast ballast-agent)
