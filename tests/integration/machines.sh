@@ -97,6 +97,15 @@ join_new() { # MACHINE OPTION...
   new_token && join_host "$@"
 }
 
+# Creates the cluster of $work/cluster.yaml on the joined hosts a, b and c.
+create_on_hosts() {
+  XDG_DATA_HOME=$work/admin on a ballast init "$work/cluster.yaml" --address 10.77.0.1 --host-name a --dir "$work/a" |
+    grep -Po -- '--token \K\S+' >"$work/token" && join_host b --host-name b && join_host c --host-name c &&
+    XDG_DATA_HOME=$work/admin patience=180 eventually_prints "3 of 3 nodes ready" on a ballast status &&
+    XDG_DATA_HOME=$work/admin on a ballast context export "$work/access.tar.gz" &&
+    ballast context add machines --archive "$work/access.tar.gz" && well
+}
+
 refused() { # TEXT command...
   local text=$1 code=0
   shift

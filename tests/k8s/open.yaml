@@ -1,3 +1,3 @@
-# Most scenarios have plaintext clients and begin with ZooKeeper. The released chart has no key `security`.
+# Most scenarios have plaintext clients and begin with ZooKeeper.
 security: open
 kafka: {version: 3.9.2}

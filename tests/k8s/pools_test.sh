@@ -11,7 +11,7 @@ source "$here/rig.sh"
 source "$here/release.sh"
 steps=(released move restored renamed old_image removal heap uninstall fresh)
 pods=5
-base=(--values "$here/cluster_test.yaml" --set 'kafka.version=4.4.0,controllers.replicas=1')
+base=(--values "$here/cluster_test.yaml" --set 'security=open,kafka.version=4.4.0,controllers.replicas=1')
 values=("${base[@]}" --set kafka.replicas=2
   --set-json 'kafka.listeners[1]={"name": "login", "port": 9095, "type": "internal", "tls": true, "authentication": "scram-sha-512"}'
   --set-json 'kafka.pools=[{"name": "old", "firstId": 10, "replicas": 1, "storage": {"size": "2Gi"}}]')
@@ -22,7 +22,7 @@ pool=(--set 'kafka.replicas=0,operations.throttle=400KB/s'
 
 released() {
   local before processes password
-  install_release_of 487a5672 4.4.0
+  install_release_of 40fcb976 4.4.0
   check "the released cluster is ready" ready
   # shellcheck disable=SC2016  # for the shell in the pod
   check "it has two dozen topics" kube exec deploy/demo-coordinator -- \
@@ -233,7 +233,7 @@ uninstall() {
 
 fresh() {
   local pool=(--set kafka.replicas=0 --set-json "kafka.pools=[$large]")
-  values=("${base[@]}" --set security=open)
+  values=("${base[@]}")
   remove_release
   pods=3
   check "a new cluster starts with only a pool" helm_waits install "${pool[@]}" --set 'kafka.pools[0].replicas=1'

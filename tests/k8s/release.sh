@@ -54,7 +54,7 @@ refused_codes() {
   grep -o -m1 'confirmChange: \[[^]]*' <<<"$said" | sed -n '1s/.*\[\(.*\)/--set=confirmChange={\1}/p' | tr -d ' '
 }
 
-# install_release_of COMMIT KAFKA, with Helm 3 as its manual said. Both versions can have the same tag, so the
+# install_release_of COMMIT KAFKA, with Helm 3. Both versions can have the same tag, so the
 # released images are imported under another repository.
 install_release_of() {
   local tree images image

@@ -10,7 +10,7 @@ source "$here/rig.sh"
 source "$here/release.sh"
 # shellcheck source=tests/k8s/rollback.sh
 source "$here/rollback.sh"
-values=(--values "$here/cluster_test.yaml" --set 'kafka.config.plugin\.api\.password=literal-in-values'
+values=(--values "$here/cluster_test.yaml" --values "$here/open.yaml"
   --set-json 'kafka.listeners=[{"name":"login","port":9095,"type":"internal","tls":true,"authentication":"scram-sha-512"}]')
 if [ "${QUORUM:=zookeeper}" = kraft ]; then
   steps=(install_released keeps_defaults take_over interrupted_roll rolls_the_rest finalized_kafka rollback_to_released_image)
@@ -25,17 +25,16 @@ else
 fi
 
 install_released() {
-  install_release_of 487a5672 3.9.2
+  install_release_of 40fcb976 3.9.2
   check "the released cluster is ready" ready
   check "and healthy" settled
   check "it has a user" ballast user create billing
 }
 
-# The values name neither a version nor a security mode, so the cluster must stay as the release created it.
 is_as_released() {
   local accepted record=record-$RANDOM kcat=(with_names timeout 60 kcat -q -b demo-kafka-bootstrap.default.svc:9092 -t plain)
   accepted=$(kube get configmap demo-born -o 'jsonpath={.data.cluster\.yaml}')
-  prints '^  version: 3.9.2$' echo "$accepted" && ! grep -E '^(x-)?(security|created|tls|authorization):' <<<"$accepted" &&
+  prints '^  version: 3.9.2$' echo "$accepted" && prints '^security: open$' echo "$accepted" &&
     prints 'kafka-3.9.2$' kube get statefulset demo-kafka -o 'jsonpath={.spec.template.spec.containers[0].image}' &&
     ready && settled && "${kcat[@]}" -P <<<"$record" && prints "^$record\$" "${kcat[@]}" -C -e
 }
@@ -53,21 +52,14 @@ keeps_defaults() {
   check "a record is written and read" in_node helm test demo
   check "a port that needs no login is found" fails_with 'answers a Kafka request in plaintext' \
     in_cluster "$here/../integration/without_login.py" demo-kafka-0.demo-kafka.default.svc.cluster.local 9092
-  check "Helm warns of the literal secret" prints 'plugin.api.password is a literal secret' in_node helm get notes demo
-  check "and so does health" prints LITERAL_SECRET ballast health
-  check "a second one is refused" fails_with 'other.password is a literal secret' \
-    helm_waits upgrade --set 'kafka.config.other\.password=literal' "${closed_window[@]}"
-  check "but other changes are accepted" helm_waits upgrade --set 'kafka.config.num\.io\.threads=9' "${closed_window[@]}"
-  check "no state ConfigMap has the secret" \
-    lacks literal-in-values kube get configmap demo-{born,operations,inventories,status} --ignore-not-found -o yaml
   check "Helm rolls back to the released chart" in_node helm rollback demo 1 --wait
   check "which finds the cluster as it was" is_as_released
   check "no JVM has restarted" test "$processes" = "$(jvms)"
   check "clients notice nothing" clients_noticed_nothing
 }
 
-apply_rendered() { # [OPTION...]
-  in_node helm template demo "$chart" --skip-tests "${values[@]}" "$@" >"$work/rendered" &&
+apply_rendered() {
+  in_node helm template demo "$chart" --skip-tests "${values[@]}" >"$work/rendered" &&
     kube apply --server-side --field-manager helm --force-conflicts -f "$work/rendered"
 }
 
@@ -75,8 +67,7 @@ rendered() {
   local processes
   start_clients
   processes=$(jvms)
-  check "rendering fails, and names the version to write down" fails_with 'which is 3.9.2' apply_rendered
-  check "with it, the manifests apply" apply_rendered --set kafka.version=3.9.2
+  check "the rendered manifests apply" apply_rendered
   check "and keep the version and the plaintext clients" is_as_released
   check "no JVM has restarted" test "$processes" = "$(jvms)"
   check "clients notice nothing" clients_noticed_nothing

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A mirror that 0.4.0 has created and run goes on, while the coordinator and agents are still its.
+"""A mirror that 0.5.0 has created and run goes on, while the coordinator and agents are still its.
 
 With SAVE_STATE=FILE, it also writes a fixture like that in tests/unit/stored/mirrored."""
 
@@ -21,7 +21,7 @@ class Released(Mirroring):
 
     def test_cutover(self):
         build = pathlib.Path(__file__).parents[1] / "released/build"
-        tree = subprocess.check_output([build, "487a5672"], text=True).strip()
+        tree = subprocess.check_output([build, "40fcb976"], text=True).strip()
         self.prepare("3.9.2")
         current, self.program = self.program, pathlib.Path(tree, "build/release/bin/ballast")
         self.start_source({"listeners": "PLAINTEXT://localhost:19000"})
