@@ -154,9 +154,10 @@ class AclEffects {
         } else if (!(is_deny(acl) ? rights_.gains(acl) : rights_.loses(acl))) {
             if (is_named && !is_deny(acl)) {
                 add(EffectKind::warning, acl,
-                    fmt::format("this does not change the access of {} to {}, because other ACLs "
-                                "decide it; `ballast acl list` shows them",
-                                acl.principal, resource_of(acl)));
+                    fmt::format(
+                        "removing the ACL \"{}\" changes nothing, because other ACLs decide "
+                        "that access; `ballast acl list` shows them",
+                        describe_acl(acl)));
             }
         } else if (is_deny(acl) && is_named && !is_for_everyone(acl)) {
             add(EffectKind::warning, acl,

@@ -91,6 +91,19 @@ TEST(AclRights, TwoAclsShareTheirNarrowerParts) {
     EXPECT_EQ(common("u read pay", "v read pay"), std::nullopt);
 }
 
+// `acl remove USER produce` takes the right to write, while a consumer's ACL still allows
+// `describe`.
+TEST(AclRights, ARemovalNamesTheAclThatChangesNothing) {
+    auto change = adding("u write pay", {"u write pay", "u describe pay", "u read pay"});
+    change.added.clear();
+    change.source = AclSource::command;
+    change.removed = {acl_in("u write pay"), acl_in("u describe pay")};
+    const auto effects = effects_of(change);
+    ASSERT_EQ(effects.size(), 2U);
+    EXPECT_THAT(effects[0].message, testing::HasSubstr("User:u loses this access"));
+    EXPECT_THAT(effects[1].message, testing::HasSubstr("describe on topic pay"));
+}
+
 TEST(AclRights, AGrantToEveryoneWarnsAndIsNotForASession) {
     for (const auto* const grant : {"* all *", "ANONYMOUS read news"}) {
         const auto change = adding(grant, {});
