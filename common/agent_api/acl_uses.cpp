@@ -75,7 +75,7 @@ std::optional<AuthorizerDecision> parse_decision(std::string_view message) {
         return std::nullopt;
     }
     const auto count = until(" based on rule ");
-    if (!parse_integer(count.value_or(message))) {
+    if (message.empty() || !parse_integer(count.value_or(message))) {
         return std::nullopt;
     }
     return AuthorizerDecision{.use = {.principal = std::string(*principal),

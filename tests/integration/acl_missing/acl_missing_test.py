@@ -74,15 +74,17 @@ class AclMissing(unittest.TestCase):
 
     def test_1_one_request_among_many_and_one_to_the_controller(self):
         busy, rare, tool = map(self.connect, ("busy", "rare", "tool"))
+        # A broker handles one request of a connection at a time.
+        connections = [busy] + [self.connect("busy") for _ in range(9)]
         write = array(text("orders") + array(i32(0) + blob(batch(int(time.time() * 1000)))))
         command, began, sent = self.observe("--allow --yes"), time.monotonic(), 0
-        while sent < 30 * RATE:
-            for _ in range(100):
-                busy.send(0, 3, text(None), i16(1), i32(30000), write)
-            for _ in range(100):
-                busy.stream.read(int.from_bytes(busy.stream.read(4), "big"))
+        while sent < 20 * RATE:
+            for client in connections * 10:
+                client.send(0, 3, text(None), i16(1), i32(30000), write)
+            for client in connections * 10:
+                client.stream.read(int.from_bytes(client.stream.read(4), "big"))
             sent += 100
-            if sent == 20 * RATE:
+            if sent == 15 * RATE:
                 self.assertEqual(rare.produce("audit"), 0)
             time.sleep(max(0, began + sent / RATE - time.monotonic()))
         print(f"{sent / (time.monotonic() - began):.0f} requests a second", flush=True)

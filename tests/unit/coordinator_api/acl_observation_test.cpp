@@ -1,6 +1,7 @@
 // The routes of `acl missing`, and the observation that they start.
 #include <gmock/gmock.h>
 
+#include "common/http/envelope.hpp"
 #include "common/net/run_here.hpp"
 #include "coordinator/usage/acl_observation_keeper.hpp"
 #include "tests/unit/acls/hasty_clock.hpp"
