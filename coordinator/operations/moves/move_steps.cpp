@@ -4,9 +4,11 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <memory>
 
 #include "common/base/plural.hpp"
 #include "common/base/units.hpp"
+#include "common/kafka/canary_topic_name.hpp"
 #include "coordinator/operations/journal/incomplete.hpp"
 #include "coordinator/operations/moves/move_limits.hpp"
 #include "coordinator/operations/stalls.hpp"
@@ -36,6 +38,46 @@ std::int64_t measure_pace(MoveState& moving, std::int64_t done, SteadyTime now) 
                ? static_cast<std::int64_t>(
                      static_cast<double>(pace.back().second - pace.front().second) / time.count())
                : 0;
+}
+
+// The agents reassign and recreate the canary themselves.
+std::size_t count_skipped(const Moves& moves, const std::vector<MovePlace>& places,
+                          MovePlace place) {
+    std::size_t count = 0;
+    for (std::size_t i = 0; i < places.size(); ++i) {
+        if (places[i] == place &&
+            (moves.on_disks || (*moves.all)[i].topic != kafka::kCanaryTopic)) {
+            ++count;
+        }
+    }
+    return count;
+}
+
+// It is empty if nothing was skipped.
+std::string describe_skipped(const Moves& moves, const std::vector<MovePlace>& places) {
+    std::vector<std::string> parts;
+    if (const auto count = count_skipped(moves, places, MovePlace::elsewhere); count > 0) {
+        parts.push_back(counted(count, "partition") + " that someone else reassigned");
+    }
+    if (const auto count = count_skipped(moves, places, MovePlace::gone); count > 0) {
+        parts.push_back(moves.on_disks ? counted(count, "replica") + " that disappeared"
+                                       : counted(count, "partition") + " whose topic was deleted");
+    }
+    return parts.empty()
+               ? ""
+               : fmt::format("skipped {} during the operation", fmt::join(parts, " and "));
+}
+
+template <class Move>
+void keep_finished(std::shared_ptr<const std::vector<Move>>& moves,
+                   const std::vector<MovePlace>& places) {
+    auto finished = std::make_shared<std::vector<Move>>();
+    for (std::size_t i = 0; i < places.size(); ++i) {
+        if (places[i] == MovePlace::there) {
+            finished->push_back((*moves)[i]);
+        }
+    }
+    moves = std::move(finished);
 }
 
 }  // namespace
@@ -135,7 +177,7 @@ bool go_on_moving(Operation& operation, MoveState& moving, const Situation& now,
 }
 
 bool end_moves(Operation& operation, MoveState& moving, const Situation& now, Step& step,
-               std::size_t waiting, std::size_t left_to_others) {
+               std::size_t waiting, const std::vector<MovePlace>& places) {
     if (!lift_limits(operation, moving.throttle, now, step)) {
         return false;
     }
@@ -145,12 +187,20 @@ bool end_moves(Operation& operation, MoveState& moving, const Situation& now, St
             node.ended = now.wall;
         }
     }
-    if (waiting == 0 && left_to_others > 0) {
-        const auto skipped =
-            fmt::format("skipped {} that someone else reassigned during the operation",
-                        counted(left_to_others, "partition"));
-        if (!operation.moves.back && operation.moves.later == 0) {
-            complete_except(operation, now.wall, skipped);
+    auto& moves = operation.moves;
+    if (const auto skipped = describe_skipped(moves, places); waiting == 0 && !skipped.empty()) {
+        if (!moves.back && moves.later == 0) {
+            if (count_skipped(moves, places, MovePlace::elsewhere) > 0) {
+                complete_except(operation, now.wall, skipped);
+            } else {
+                apply(operation, OperationEvent::complete, now.wall, skipped);
+            }
+            // Every move of an operation that is done counts as made.
+            if (moves.on_disks) {
+                keep_finished(moves.on_disks, places);
+            } else {
+                keep_finished(moves.all, places);
+            }
             return false;
         }
         operation.tell(now.wall, skipped);

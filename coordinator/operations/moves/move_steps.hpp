@@ -2,7 +2,10 @@
 // Pure.
 #pragma once
 
+#include <vector>
+
 #include "coordinator/operations/moves/move_state.hpp"
+#include "coordinator/operations/moves/move_survey.hpp"
 #include "coordinator/operations/step.hpp"
 
 namespace ballast::coordinator {
@@ -27,9 +30,10 @@ std::string all_named(const NamedPartitions& partitions);
 bool go_on_moving(Operation& operation, MoveState& moving, const Situation& now, Step& step);
 
 // Nothing is under way any more: true once the limits are gone, and no broker is in hand. A
-// cancel with `step.remains` is ended here.
+// cancel with `step.remains` is ended here. So is an operation that has skipped some of its moves,
+// which then keeps only the others. `places` has an entry for each move.
 bool end_moves(Operation& operation, MoveState& moving, const Situation& now, Step& step,
-               std::size_t waiting, std::size_t left_to_others);
+               std::size_t waiting, const std::vector<MovePlace>& places);
 
 Blocker broker_away(std::int32_t id);
 

@@ -112,7 +112,7 @@ void MoveSurvey::look(const PartitionMove& move, const TopicEntry* topic) {
     leaders_.emplace_back();
     in_table_.emplace_back();
     if (topic == nullptr || number >= topic->count) {
-        places_.push_back(MovePlace::there);
+        places_.push_back(MovePlace::gone);
         return;
     }
     const std::size_t at = topic->first + number;

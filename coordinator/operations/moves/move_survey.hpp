@@ -19,9 +19,10 @@ namespace ballast::coordinator {
 enum class MovePlace : std::uint8_t {
     waits,  // where it was
     moves,
-    doubled,    // It has its old and its new replicas, and the second reassignment is due.
-    outbound,   // the operation is cancelled, and Kafka still runs its reassignment
-    there,      // or gone with its topic
+    doubled,   // It has its old and its new replicas, and the second reassignment is due.
+    outbound,  // the operation is cancelled, and Kafka still runs its reassignment
+    there,
+    gone,       // with its topic
     elsewhere,  // somebody else moves or moved it: that is respected
 };
 
@@ -46,6 +47,7 @@ class MoveSurvey {
     // Those of these brokers that are not in the ISR of the move's partition.
     Ids out_of_sync(std::size_t move, Ids brokers) const;
     MovePlace place(std::size_t move) const { return places_[move]; }
+    const std::vector<MovePlace>& places() const { return places_; }
     // Of the replicas that come, who has them not yet. For a doubled one, all that are behind.
     const Ids& takers(std::size_t move) const { return takers_[move]; }
     std::optional<std::int32_t> leader(std::size_t move) const { return leaders_[move]; }

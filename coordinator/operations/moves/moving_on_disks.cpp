@@ -44,22 +44,22 @@ MovePlace place_on_disks(const Whereabouts& replica, std::string_view source,
                : replica.future == source ? MovePlace::waits
                                           : MovePlace::elsewhere;
     }
-    return replica.present.empty() || replica.present == target ? MovePlace::there
-           : replica.present == source                          ? MovePlace::waits
-                                                                : MovePlace::elsewhere;
+    return replica.present.empty()     ? MovePlace::gone
+           : replica.present == target ? MovePlace::there
+           : replica.present == source ? MovePlace::waits
+                                       : MovePlace::elsewhere;
 }
 
 struct BrokerDisks {
     Replicas replicas;
     bool is_known = false;  // since its last order
     std::size_t under_way = 0;
-    std::size_t left_to_others = 0;
     std::vector<DiskMove> waiting;  // by `to` alone
     std::vector<DiskMove> stops;    // that end the copies under way
 };
 
 std::map<std::int32_t, BrokerDisks> survey_disks(const Moves& moves, MoveState& moving,
-                                                 Step& step) {
+                                                 std::vector<MovePlace>& places, Step& step) {
     std::map<std::int32_t, BrokerDisks> brokers;
     for (const auto& [id, directories] : moving.directories) {
         brokers[id] = {.replicas = replicas_in(directories.told), .is_known = directories.is_new};
@@ -74,14 +74,19 @@ std::map<std::int32_t, BrokerDisks> survey_disks(const Moves& moves, MoveState& 
         ask_about(step.written, move.broker, move.topic, move.partition);
         auto& broker = brokers[move.broker];
         auto& bytes = step.moved.brokers[move.broker];
-        bytes.all += move.bytes;
         if (!moving.directories.contains(move.broker)) {
+            bytes.all += move.bytes;
             open.add(name());
             continue;
         }
         const auto& replica = broker.replicas[{move.topic, move.partition}];
         const auto& target = moves.back ? move.from : move.to;
         const auto place = place_on_disks(replica, moves.back ? move.to : move.from, target);
+        places[i] = place;
+        if (place == MovePlace::gone || place == MovePlace::elsewhere) {
+            continue;
+        }
+        bytes.all += move.bytes;
         if (place == MovePlace::waits || place == MovePlace::moves) {
             open.add(name());
             if (!replica.future.empty()) {
@@ -100,7 +105,6 @@ std::map<std::int32_t, BrokerDisks> survey_disks(const Moves& moves, MoveState& 
             note_lag(moving, i, move.broker, replica.bytes - replica.copied);
             bytes.done += std::min(replica.copied, move.bytes);
         } else {
-            broker.left_to_others += place == MovePlace::elsewhere ? 1 : 0;
             ++step.moved.partitions_done;
             bytes.done += move.bytes;
         }
@@ -146,11 +150,11 @@ bool follow_moves_on_disks(Operation& operation, MoveState& moving, SteadyTime l
     if (!begin_move_step(operation, moving, last_progress, now, step)) {
         return true;
     }
-    auto brokers = survey_disks(operation.moves, moving, step);
+    std::vector places(operation.moves.count(), MovePlace::waits);
+    auto brokers = survey_disks(operation.moves, moving, places, step);
     sum_up_moves(operation.moves, moving, now.now, step);
     bool is_busy = false;
     std::size_t waiting = 0;
-    std::size_t left_to_others = 0;
     for (const auto& [id, broker] : brokers) {
         const bool has_work =
             !broker.is_known || broker.under_way > 0 ||
@@ -162,7 +166,6 @@ bool follow_moves_on_disks(Operation& operation, MoveState& moving, SteadyTime l
         // One that is lost for good must not keep a person from ending it.
         is_busy = is_busy || (has_work && (!is_away || operation.state == OperationState::running));
         waiting += has_work || !broker.waiting.empty() ? 1 : 0;
-        left_to_others += broker.left_to_others;
     }
     if (moving.abandoned) {
         if (!is_out_of_time(moving, now.now) && stop_copies(brokers, moving, now, step)) {
@@ -171,7 +174,7 @@ bool follow_moves_on_disks(Operation& operation, MoveState& moving, SteadyTime l
         is_busy = false;
     }
     if (!is_busy) {
-        return end_moves(operation, moving, now, step, waiting, left_to_others);
+        return end_moves(operation, moving, now, step, waiting, places);
     }
     if (go_on_moving(operation, moving, now, step)) {
         for (auto& [id, broker] : brokers) {

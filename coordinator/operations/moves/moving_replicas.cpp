@@ -9,7 +9,6 @@
 
 #include "common/base/plural.hpp"
 #include "common/base/units.hpp"
-#include "common/kafka/canary_topic_name.hpp"
 #include "coordinator/operations/leaders/leaders_return.hpp"
 #include "coordinator/operations/leaders/replica_orders.hpp"
 #include "coordinator/operations/moves/move_cancel.hpp"
@@ -31,8 +30,10 @@ void count_progress(const Moves& moves, const MoveSurvey& survey, const MoveStat
     progress = {};
     for (std::size_t i = 0; i < moves.all->size(); ++i) {
         const auto& move = (*moves.all)[i];
-        const bool is_done =
-            survey.place(i) == MovePlace::there || survey.place(i) == MovePlace::elsewhere;
+        if (survey.place(i) == MovePlace::gone || survey.place(i) == MovePlace::elsewhere) {
+            continue;
+        }
+        const bool is_done = survey.place(i) == MovePlace::there;
         const bool is_copied = is_done || survey.place(i) == MovePlace::doubled;
         progress.partitions_done += is_done ? 1 : 0;
         const auto& have = moves.back ? move.to : move.from;
@@ -354,18 +355,6 @@ bool has_settled(MoveState& moving, const KafkaView& kafka) {
     return taken - *moving.settled >= kConfirmed;
 }
 
-// The agents reassign the canary themselves.
-std::size_t count_left_to_others(const Moves& moves, const MoveSurvey& survey) {
-    std::size_t count = 0;
-    for (std::size_t i = 0; i < moves.all->size(); ++i) {
-        if (survey.place(i) == MovePlace::elsewhere &&
-            (*moves.all)[i].topic != kafka::kCanaryTopic) {
-            ++count;
-        }
-    }
-    return count;
-}
-
 }  // namespace
 
 RollPlan plan_moves(const ClusterView& view, const RollOptions& options) {
@@ -443,7 +432,7 @@ bool follow_moves(Operation& operation, const MoveParts& parts, const Situation&
             return false;
         }
         follow({}, moves, survey, moving, now.now, step);
-        return end_moves(operation, moving, now, step, waits, count_left_to_others(moves, survey));
+        return end_moves(operation, moving, now, step, waits, survey.places());
     }
     moving.settled.reset();
     moving.window.adjust(clients_waiting(now.view, parts.clients_may_wait).has_value(), now.now);

@@ -237,5 +237,16 @@ TEST_F(MovingOnDisks, AreRefusedFromADamagedJournal) {
     }
 }
 
+TEST_F(MovingOnDisks, CountNothingAsMovedThatWasDeleted) {
+    tick(5);
+    brokers[1].replicas.assign(kOnEachBroker, {.present = ""});
+    tick(200);
+    EXPECT_EQ(last().state, OperationState::done);
+    EXPECT_EQ(last().code, "");
+    EXPECT_EQ(last().message, "skipped 50 replicas that disappeared during the operation");
+    EXPECT_EQ(read_moves(to_json_value(last().moves)).value().count(), 50U);
+    EXPECT_EQ(step.moved.bytes.done, 1000 * kOnEachBroker);
+}
+
 }  // namespace
 }  // namespace ballast::coordinator::test

@@ -397,5 +397,40 @@ TEST_F(MovingReplicas, RespectWhatOthersMove) {
     EXPECT_EQ(book.all().back().code, "INCOMPLETE");
 }
 
+TEST_F(MovingReplicas, CountNothingAsMovedWhoseTopicWasDeleted) {
+    begin();
+    while (cluster.most_at_once == 0) {
+        tick();
+    }
+    cluster.partitions.clear();
+    ASSERT_TRUE(run());
+    EXPECT_EQ(step.moved.partitions_done, 0U);
+    EXPECT_EQ(step.moved.bytes.done, 0);
+    crash();
+    const auto& ended = book.all().back();
+    EXPECT_EQ(ended.state, OperationState::done);
+    EXPECT_EQ(ended.code, "") << "nothing is left to do";
+    EXPECT_EQ(ended.message, "skipped 60 partitions whose topic was deleted during the operation");
+    EXPECT_EQ(ended.moves.count(), 0U);
+    EXPECT_THAT(cluster.limits, IsEmpty());
+}
+
+TEST_F(MovingReplicas, CountOnlyWhatTheyHaveMovedThemselves) {
+    cluster.partitions[7].replicas = {3, 2, 1};
+    cluster.partitions[7].isr = {1, 2, 3};
+    begin();
+    cluster.partitions.resize(50);
+    ASSERT_TRUE(run());
+    const auto& ended = book.all().back();
+    EXPECT_EQ(ended.code, "INCOMPLETE");
+    EXPECT_EQ(ended.message,
+              "skipped 1 partition that someone else reassigned and 10 partitions whose topic was "
+              "deleted during the operation");
+    EXPECT_EQ(ended.moves.count(), 49U);
+    EXPECT_EQ(step.moved.partitions_done, 49U);
+    EXPECT_EQ(step.moved.bytes.done, 49 * 2'000'000);
+    EXPECT_EQ(step.moved.bytes.all, 49 * 2'000'000);
+}
+
 }  // namespace
 }  // namespace ballast::coordinator::test
