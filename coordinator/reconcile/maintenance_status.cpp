@@ -4,6 +4,7 @@
 #include <ranges>
 
 #include "common/base/text.hpp"
+#include "coordinator/model/recent_time.hpp"
 #include "coordinator/reconcile/maintenance_stages.hpp"
 
 namespace ballast::coordinator {
@@ -81,7 +82,7 @@ std::vector<Notice> maintenance_notices(const OperationBook& book, WallTime now)
                    .next_step = fmt::format("run `ballast maintenance end {}`; if the host does "
                                             "not return, run `ballast operations cancel {}`",
                                             host, operation.id),
-                   .degrades = now - operation.created >= kUsualMaintenance});
+                   .degrades = !is_recent(operation.created, now, kUsualMaintenance)});
         if (stage->code == kMaintenanceStalled) {
             notice.message = subject + ", and its end makes no progress";
             notice.next_step = stage->message;

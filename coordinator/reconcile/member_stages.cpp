@@ -8,6 +8,7 @@
 #include "common/agent_api/symptoms.hpp"
 #include "common/base/text.hpp"
 #include "common/document/members.hpp"
+#include "coordinator/model/recent_time.hpp"
 #include "coordinator/operations/journal/pool_change.hpp"
 #include "coordinator/operations/kinds.hpp"
 #include "coordinator/plan/evidence.hpp"
@@ -91,7 +92,7 @@ std::string start_failure(const StageInput& input, const std::string& name) {
         return "it was stopped on request";
     }
     const bool is_held = node->state == node_state::kHeld && node->code != "START_GUARD_BLIND" &&
-                         seen.wall - node->since >= kStartFails;
+                         !is_recent(node->since, seen.wall, kStartFails);
     return is_held ? fmt::format("{}: {}", node->code, node->reason) : "";
 }
 

@@ -1,5 +1,6 @@
 #include "coordinator/operations/runner/move_readings.hpp"
 
+#include <algorithm>
 #include <chrono>
 #include <utility>
 
@@ -39,8 +40,9 @@ boost::asio::awaitable<void> MoveReadings::search_logs(std::string id, const Ste
     if (operation == nullptr || now < searched_again_ || now - last_progress < kLookForFailures) {
         co_return;
     }
-    const auto age =
-        std::chrono::ceil<std::chrono::seconds>(parts_.clock.wall() - operation->created);
+    // The wall clock may have jumped back.
+    const auto age = std::chrono::ceil<std::chrono::seconds>(
+        std::max(parts_.clock.wall() - operation->created, now - last_progress));
     const auto& copying = operation->moves.on_disks ? step.written : step.copying;
     const BrokerQuestions brokers{parts_.agent, parts_.view, times_.answer};
     auto failures = co_await read_replica_failures(brokers, copying, age);

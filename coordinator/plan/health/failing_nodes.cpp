@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "common/agent_api/symptoms.hpp"
+#include "coordinator/model/recent_time.hpp"
 #include "coordinator/plan/evidence.hpp"
 
 namespace ballast::coordinator {
@@ -22,7 +23,8 @@ bool awaits_start(const ClusterView& view, const NodeView& node) {
 
 bool is_crashing(const ClusterView& view, const NodeView& node) {
     constexpr std::chrono::minutes kRecently{10};
-    return awaits_start(view, node) || (node.crashed && view.wall - *node.crashed < kRecently);
+    return awaits_start(view, node) ||
+           (node.crashed && is_recent(*node.crashed, view.wall, kRecently));
 }
 
 bool is_in_crash_loop(const NodeView& node) {

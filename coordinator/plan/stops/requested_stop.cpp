@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "coordinator/model/recent_time.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/health/slow_brokers.hpp"
@@ -71,7 +72,7 @@ bool has_node_just_started(const ClusterView& view) {
                view.nodes,
                [](const NodeView& node) { return node.state == node_state::kServing; }) &&
            std::ranges::any_of(view.nodes, [&](const NodeView& node) {
-               return view.wall - node.since < kCatchesUp && node.next_start_held.empty();
+               return is_recent(node.since, view.wall, kCatchesUp) && node.next_start_held.empty();
            });
 }
 

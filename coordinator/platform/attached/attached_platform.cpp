@@ -175,7 +175,8 @@ class AttachedPlatform final : public Platform {
             }
             const auto event = co_await abandon_restart(
                 all_, id,
-                owner_of(node.restart.command_id, coordinator.book(), SystemClock().wall()));
+                owner_of(node.restart.command_id, coordinator.book(), SystemClock().wall(),
+                         SystemClock().steady() - node.followed_since));
             if (!event.empty()) {
                 coordinator.tell(event);
             }

@@ -38,7 +38,8 @@ NodeRestart follow_restart(NodeRestart restart, const RestartObservation& seen) 
 }
 
 // A cancel that gave up waiting, or a lost journal, does not show that the command hangs.
-RestartOwner owner_of(const std::string& command, const OperationBook& book, WallTime now) {
+RestartOwner owner_of(const std::string& command, const OperationBook& book, WallTime now,
+                      SteadyTime::duration followed) {
     for (const auto& operation : book.all()) {
         const auto node = std::ranges::find(operation.nodes, command, &OperationNode::command_id);
         if (node == operation.nodes.end()) {
@@ -49,7 +50,7 @@ RestartOwner owner_of(const std::string& command, const OperationBook& book, Wal
                                                                  : RestartOwner::waits;
         }
         const bool has_time =
-            operation.code == kCancelIncomplete &&
+            operation.code == kCancelIncomplete && followed < operation.progress_deadline &&
             now < node->began.value_or(operation.created) + operation.progress_deadline;
         return has_time ? RestartOwner::is_cancelling : RestartOwner::has_ended;
     }

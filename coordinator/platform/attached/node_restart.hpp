@@ -38,7 +38,10 @@ NodeRestart follow_restart(NodeRestart restart, const RestartObservation& seen);
 // The state of the operation that started the command.
 enum class RestartOwner : std::uint8_t { waits, is_cancelling, has_ended };
 class OperationBook;
-RestartOwner owner_of(const std::string& command, const OperationBook& book, WallTime now);
+// `followed` is how long this coordinator has followed the command. It bounds the wait if the wall
+// clock has jumped back.
+RestartOwner owner_of(const std::string& command, const OperationBook& book, WallTime now,
+                      SteadyTime::duration followed);
 
 // Whether to end the command, if it still runs, and to stop following the restart. `serving` is how
 // long the node has served without a break since the cancel.

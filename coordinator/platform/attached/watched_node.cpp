@@ -125,6 +125,7 @@ awaitable<Result<void>> WatchedNodeAgent::restart(std::string command) {
     const auto* const operation = all_.book().worker();
     const auto version = operation == nullptr ? "" : operation->work.options.kafka_version;
     own_.is_busy = true;
+    own_.followed_since = clock_.steady();
     own_.command_ended.reset();
     own_.serving_since_cancel.reset();
     const auto recorded = co_await record_restart(

@@ -11,6 +11,7 @@ namespace ballast::coordinator {
 struct AttachedNodes {
     struct Node {
         NodeRestart restart;
+        SteadyTime followed_since = SystemClock().steady();
         bool is_busy = false;  // The command is being launched or ended.
         std::optional<SteadyTime> serving_since_cancel;
         std::optional<SteadyTime> command_ended;

@@ -11,6 +11,7 @@
 #include "common/base/files.hpp"
 #include "common/cluster/replication_password.hpp"
 #include "common/net/address.hpp"
+#include "coordinator/model/recent_time.hpp"
 #include "coordinator/platform/hosts/hosts_file.hpp"
 
 namespace ballast {
@@ -152,7 +153,7 @@ bool JoinedHost::has_done(const std::string& node) const {
 }
 
 bool JoinedHost::is_responding(WallTime now) const {
-    return last_contact && now - *last_contact < kSilentAfter;
+    return last_contact && coordinator::is_recent(*last_contact, now, kSilentAfter);
 }
 
 Result<FileLock> lock_hosts(const ClusterFolder& folder) {

@@ -10,6 +10,7 @@
 #include "common/document/members.hpp"
 #include "common/document/pools.hpp"
 #include "common/document/protocol_version.hpp"
+#include "coordinator/model/recent_time.hpp"
 #include "coordinator/operations/clients/client_check.hpp"
 #include "coordinator/plan/changes/document_steps.hpp"
 #include "coordinator/plan/evidence.hpp"
@@ -42,7 +43,8 @@ bool has_node_on(const ClusterView& view, const std::string& revision) {
 
 // The cluster's document follows a moment after the last step.
 bool is_under_way(const Operation& operation, WallTime now) {
-    return !is_over(operation.state) || (operation.ended && now - *operation.ended < kAgain);
+    return !is_over(operation.state) ||
+           (operation.ended && is_recent(*operation.ended, now, kAgain));
 }
 
 // Null if there is none.

@@ -81,10 +81,13 @@ TEST(RestartCommand, KeepsItsDeadlineWhenTheCancelGivesUpWaiting) {
     roll.nodes = {{.command_id = "slow", .began = WallTime{}}};
     const OperationBook book({roll});
     const auto deadline = WallTime{} + roll.progress_deadline;
-    EXPECT_EQ(owner_of("slow", book, deadline - std::chrono::seconds{1}),
+    EXPECT_EQ(owner_of("slow", book, deadline - std::chrono::seconds{1}, {}),
               RestartOwner::is_cancelling);
-    EXPECT_EQ(owner_of("slow", book, deadline), RestartOwner::has_ended);
-    EXPECT_EQ(owner_of("not in the journal", book, deadline), RestartOwner::is_cancelling);
+    EXPECT_EQ(owner_of("slow", book, deadline, {}), RestartOwner::has_ended);
+    EXPECT_EQ(owner_of("not in the journal", book, deadline, {}), RestartOwner::is_cancelling);
+    const auto jumped_back = WallTime{} - std::chrono::hours{1};
+    EXPECT_EQ(owner_of("slow", book, jumped_back, {}), RestartOwner::is_cancelling);
+    EXPECT_EQ(owner_of("slow", book, jumped_back, roll.progress_deadline), RestartOwner::has_ended);
 }
 
 TEST(RestartCommand, IsEndedWithoutAJvmThatItStarted) {

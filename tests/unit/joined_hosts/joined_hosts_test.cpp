@@ -483,5 +483,11 @@ TEST(CoordinatorUrl, HasAnAddressAndAnOptionalPort) {
     }
 }
 
+TEST(AJoinedHost, GoesSilentEvenIfTheClockHasJumpedBack) {
+    const JoinedHost host{.last_contact = WallTime{} + std::chrono::hours{1}};
+    EXPECT_TRUE(host.is_responding(*host.last_contact));
+    EXPECT_FALSE(host.is_responding(WallTime{}));
+}
+
 }  // namespace
 }  // namespace ballast::cli

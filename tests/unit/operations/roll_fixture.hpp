@@ -19,6 +19,7 @@ class Roll : public ::testing::Test, protected Stepped {
   protected:
     SmallCluster cluster{4, 3, kTwoPairs};
     std::uint64_t epoch = 7;
+    WallTime wall{};
 
     Operation& begin(const OperationRequest& request = {}) {
         const auto begun = book.begin(request, cluster.view(), {});
@@ -30,7 +31,7 @@ class Roll : public ::testing::Test, protected Stepped {
         auto* const operation = book.worker();
         const auto view = cluster.view();
         step = advance(*operation, runtime,
-                       {.view = view, .epoch = epoch, .now = cluster.now, .wall = {}});
+                       {.view = view, .epoch = epoch, .now = cluster.now, .wall = wall});
         for (const auto& order : step.orders) {
             note_answer(runtime, order, cluster.obey(order, epoch));
         }

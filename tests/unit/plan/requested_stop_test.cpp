@@ -119,6 +119,17 @@ TEST(RequestedStop, WaitsOnlyForReplicasOfANodeThatHasJustStarted) {
     EXPECT_FALSE(judge_requested_stop(view, {.nodes = {"kafka-1"}}).is_settling);
     node(view, "kafka-2").since = std::chrono::floor<std::chrono::seconds>(view.wall);
     EXPECT_TRUE(judge_requested_stop(view, {.nodes = {"kafka-1"}}).is_settling);
+    view.wall -= std::chrono::minutes{30};
+    EXPECT_FALSE(judge_requested_stop(view, {.nodes = {"kafka-1"}}).is_settling)
+        << "the clock has jumped back";
+}
+
+TEST(ACrash, DoesNotStayRecentIfTheClockHasJumpedBack) {
+    auto view = cluster_of(3, 1, {});
+    node(view, "kafka-0").crashed = view.wall;
+    EXPECT_TRUE(has_crashing_broker(view));
+    view.wall -= std::chrono::hours{1};
+    EXPECT_FALSE(has_crashing_broker(view));
 }
 
 TEST(StopReservation, RefusesASecondStopUntilItLapses) {

@@ -245,5 +245,13 @@ TEST_F(ChartCodes, LetAChangeGoOnThatClientErrorsHaveHalted) {
     EXPECT_TRUE(journal_.back().work.options.allow_client_errors);
 }
 
+TEST_F(ChartCodes, EndWithTheirChangeEvenIfTheClockHasJumpedBack) {
+    follow_advice();
+    ASSERT_FALSE(is_refused());
+    journal_.back().state = OperationState::done;
+    journal_.back().ended = SystemClock().wall() + std::chrono::hours{1};
+    EXPECT_TRUE(is_refused());
+}
+
 }  // namespace
 }  // namespace ballast::coordinator

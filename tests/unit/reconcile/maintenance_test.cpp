@@ -193,5 +193,12 @@ TEST_F(Maintenance, OnlyEndsBesideARebalanceAndNeverBesideARecovery) {
     EXPECT_FALSE(begin(kMaintenanceEnds));
 }
 
+TEST_F(Maintenance, BecomesAWarningEvenIfTheClockHasJumpedBack) {
+    ASSERT_TRUE(begin());
+    EXPECT_FALSE(maintenance_notices(book_, operation().created).at(0).degrades);
+    EXPECT_TRUE(
+        maintenance_notices(book_, operation().created - std::chrono::days{1}).at(0).degrades);
+}
+
 }  // namespace
 }  // namespace ballast::coordinator::test

@@ -463,5 +463,15 @@ TEST_F(ScaleStages, RefusesGoalsThatCannotBeReached) {
     EXPECT_EQ(goal_for(3).error().code, "NOT_KNOWN");
 }
 
+TEST_F(ScaleStages, ANewBrokerThatIsHeldHaltsItEvenIfTheClockHasJumpedBack) {
+    ASSERT_TRUE(begin_scale(5));
+    view.nodes.push_back({.name = "kafka-4", .id = 4, .state = "HELD", .code = "WRONG_JAVA"});
+    view.nodes.back().since += 1h;
+    const auto began = view.now;
+    run_until();
+    EXPECT_THAT(operation().message, HasSubstr("kafka-4 did not start: WRONG_JAVA"));
+    EXPECT_LT(view.now - began, 1min);
+}
+
 }  // namespace
 }  // namespace ballast::coordinator::test
