@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <chrono>
+#include <set>
 #include <utility>
 
 #include "common/base/display_width.hpp"
@@ -166,10 +167,11 @@ std::string operation_story(const Json::Value& operation, const Terminal& termin
     return out + wait_lines(operation["waits"], terminal);
 }
 
-std::vector<std::string> history_lines(const Json::Value& operation, const std::string& after) {
+std::vector<std::string> history_lines(const Json::Value& operation, const Json::Value& known) {
+    const std::set<Json::Value> old(known.begin(), known.end());
     std::vector<std::string> lines;
     for (const auto& entry : operation["history"]) {
-        if (entry["at"].asString() > after) {
+        if (!old.contains(entry)) {
             lines.push_back(fmt::format("{}  {}", time_of_day(text_member(entry, "at")),
                                         text_member(entry, "text")));
         }

@@ -23,8 +23,9 @@ std::string operation_line(const Json::Value& operation, const Terminal& termina
 // What it waits for, a line for each.
 std::string wait_lines(const Json::Value& waits, const Terminal& terminal);
 
-// Its history since that moment (RFC 3339 as in the answer; empty: all), a line for each step.
-std::vector<std::string> history_lines(const Json::Value& operation, const std::string& after);
+// A line for each entry of its history that `known`, an earlier history, does not have. The times
+// do not tell which are new, because the coordinator's clock may jump back.
+std::vector<std::string> history_lines(const Json::Value& operation, const Json::Value& known);
 
 // The progress of a reassignment for a log, where nothing can be redrawn.
 class ProgressLog {

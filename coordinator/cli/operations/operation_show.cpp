@@ -69,9 +69,9 @@ class Watch {
     Told told_;
     Terminal& terminal_;
     SystemClock clock_;
-    Json::Value shown_;  // to a program
-    std::string last_;   // moment of the last line that was printed
-    std::string waits_;  // codes, and since when
+    Json::Value shown_;    // to a program
+    Json::Value printed_;  // the history
+    std::string waits_;    // codes, and since when
     std::optional<SteadyTime> waits_since_;
     ProgressLog progress_;
 
@@ -80,12 +80,10 @@ class Watch {
             tell_program(operation);
             return;
         }
-        for (const auto& line : history_lines(operation, last_)) {
+        for (const auto& line : history_lines(operation, printed_)) {
             area.print_above(line);
         }
-        if (!operation["history"].empty()) {
-            last_ = operation["history"][operation["history"].size() - 1]["at"].asString();
-        }
+        printed_ = operation["history"];
         if (terminal_.is_tty()) {
             area.show(to_live_lines(operation_page(operation, terminal_)));
         } else if (is_moving(operation)) {

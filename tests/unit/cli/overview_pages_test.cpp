@@ -132,6 +132,14 @@ TEST_F(OverviewPages, AReassignmentIsLoggedWhenItChangesAndAtMostEveryFiveSecond
     EXPECT_EQ(ProgressLog().next_line(json(R"({"id":"roll-1","state":"RUNNING"})"), start), "");
 }
 
+TEST_F(OverviewPages, EachEntryOfAHistoryIsPrintedOnceEvenIfTheClockJumpsBack) {
+    auto operation = json(R"({"history":[{"at":"2026-01-31T09:00:00.000Z","text":"requested"}]})");
+    const auto known = operation["history"];
+    operation["history"].append(json(R"({"at":"2026-01-31T08:00:03.000Z","text":"cancelling"})"));
+    EXPECT_THAT(history_lines(operation, known), testing::ElementsAre("08:00:03Z  cancelling"));
+    EXPECT_THAT(history_lines(operation, operation["history"]), testing::IsEmpty());
+}
+
 TEST_F(OverviewPages, AReassignmentCountsPartitionsAndOtherOperationsCountNodes) {
     const auto operation =
         json(R"({"id":"rebalance-9","state":"DONE","nodes_done":4,"nodes_total":4,
