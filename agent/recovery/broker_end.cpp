@@ -1,6 +1,7 @@
 #include "agent/recovery/broker_end.hpp"
 
 #include <algorithm>
+#include <array>
 #include <string>
 
 #include "agent/recovery/log_text.hpp"
@@ -11,9 +12,21 @@ namespace ballast::agent {
 const LogEntry* startup_failure(const ExitFacts& facts) {
     // ".", or " during startup." where the configuration was read without a complaint.
     constexpr std::string_view kGivesUp = "Exiting Kafka due to fatal exception";
-    return runs_kafka(facts.role) && facts.signal == 0 && facts.exit_code == 1
-               ? find_entry(facts, kGivesUp)
-               : nullptr;
+    // In KRaft mode, a fault handler halts the JVM before that if the logs cannot be loaded, if the
+    // controller cannot start, or if the shutdown of a half-started broker fails too.
+    constexpr std::array<std::string_view, 3> kHalts{
+        "Encountered fatal fault: Error starting LogManager",
+        "Encountered fatal fault: caught exception", "Fatal error during broker startup"};
+    if (!runs_kafka(facts.role) || facts.signal != 0 || facts.exit_code != 1) {
+        return nullptr;
+    }
+    if (const auto* entry = find_entry(facts, kGivesUp)) {
+        return entry;
+    }
+    const auto first = std::ranges::find_if(facts.recent, [&](const LogEntry& entry) {
+        return std::ranges::any_of(kHalts, [&](auto text) { return entry.message.contains(text); });
+    });
+    return first == facts.recent.end() ? nullptr : &*first;
 }
 
 const LogEntry* startup_failure_saying(const ExitFacts& facts, std::string_view text) {

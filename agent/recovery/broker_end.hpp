@@ -9,8 +9,8 @@
 
 namespace ballast::agent {
 
-// The entry with which kafka.Kafka gives up before it serves, its exception in the stack (Kafka
-// 2.x to 3.9); null: it did not end so, or is no broker.
+// The entry with which Kafka gives up before it serves, its exception in the stack; null: it did
+// not end so, or is no broker.
 const LogEntry* startup_failure(const ExitFacts& facts);
 
 // The same, where the exception says `text`.

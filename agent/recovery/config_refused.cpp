@@ -43,7 +43,8 @@ std::optional<std::string> refusal_of_broker(const ExitFacts& facts) {
         return setting->ends_with("ClassNotFoundException") ? "class not found: " + sentence
                                                             : sentence;
     }
-    return says(*entry, "during startup") ? std::nullopt : std::optional(complaint_of(*entry));
+    return entry->message.ends_with("due to fatal exception") ? std::optional(complaint_of(*entry))
+                                                              : std::nullopt;
 }
 
 std::optional<std::string> refusal(const ExitFacts& facts) {
