@@ -97,6 +97,14 @@ Json::Value propagation_warnings(TopicClient& client, const std::string& topic, 
     return warnings;
 }
 
+// Kafka 2.8 says "already exists" of a topic that is being deleted too, but no longer lists it. A
+// topic that somebody else has just created appears within a moment.
+bool is_unlisted(TopicClient& client, const std::string& topic) {
+    const auto found = client.read(topic);
+    return !found && found.error().kind == ErrorKind::not_found &&
+           !client.wait_until_known(topic, true, std::chrono::seconds{2});
+}
+
 Result<AdminAnswer> get_topic_list(const AdminCluster& cluster, const AdminRequest& request) {
     TopicClient client(broker_agents(cluster), {});
     TRY(const auto topics, client.list());
@@ -174,7 +182,7 @@ Result<AdminAnswer> post_topic(const AdminCluster& cluster, const AdminRequest& 
     if (is_unchecked) {
         done = {};
     }
-    if (!done && (!may_exist || !is_existing_topic(done.error()))) {
+    if (!done && (!may_exist || !is_existing_topic(done.error()) || is_unlisted(client, name))) {
         return std::unexpected(done.error());
     }
     const bool created = Applies && done;

@@ -298,6 +298,8 @@ TEST_F(TopicClientTest, CreateIfMissingToleratesOnlyAnExistingTopic) {
     EXPECT_FALSE(create(36, "Topic 'orders' already exists.").value().body["created"].asBool());
     EXPECT_FALSE(create(36, "Topic 'orders' is marked for deletion.").has_value());
     EXPECT_FALSE(create(38, "Too many replicas.").has_value());
+    kafka_.topics.clear();  // Kafka 2.8 says this of a topic that is being deleted, too.
+    EXPECT_FALSE(create(36, "Topic 'orders' already exists.").has_value());
 }
 
 class TopicRoutesTest : public TopicClientTest {
