@@ -29,11 +29,13 @@ constexpr std::array kKafkaAtMost{
 // A line for each probe of the agent otherwise.
 constexpr std::array kZooKeeperAtMost{Logger{"org.apache.zookeeper.server.NIOServerCnxn", "WARN"}};
 
-// What the agent itself reads: a broker's log recovery, and why it could not register.
+// What the agent itself reads: a broker's log recovery, whether it has loaded the index of tiered
+// storage, and why it could not register.
 constexpr std::array kKafkaAtLeast{
     Logger{"kafka.log.LogManager", "INFO"},
     // of Kafka 4
     Logger{"org.apache.kafka.storage.internals.log.LogManager", "INFO"},
+    Logger{"org.apache.kafka.server.log.remote.metadata.storage", "INFO"},
     Logger{"kafka.zk.KafkaZkClient$CheckedEphemeral", "ERROR"}};
 
 constexpr ByRole<std::span<const Logger>> kAtMost{

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/agent_api/error_table.hpp"
 #include "common/base/text.hpp"
 
 namespace ballast::agent {
@@ -125,8 +126,13 @@ void ClientHistory::add_log_message(std::string_view message, SteadyTime now) {
 void ClientHistory::add_warning(std::string_view message, std::string_view stack) {
     constexpr std::string_view kSize = "InvalidReceiveException: Invalid receive (size = ";
     constexpr std::int64_t kLargestRequest = 0x0A000000;
-    const auto at =
-        message.contains("; closing connection") ? stack.find(kSize) : std::string::npos;
+    if (!message.contains("; closing connection")) {
+        return;
+    }
+    if (stack.contains("during SASL handshake")) {
+        ++closed_[agent_api::kLoginMissing];
+    }
+    const auto at = stack.find(kSize);
     if (at == std::string_view::npos) {
         return;
     }

@@ -16,6 +16,7 @@
 #include "agent/symptoms/cpu_shortage.hpp"
 #include "agent/symptoms/disk_probes.hpp"
 #include "agent/symptoms/early_expiry.hpp"
+#include "agent/symptoms/log_readers.hpp"
 #include "agent/symptoms/remote_storage.hpp"
 #include "common/base/files.hpp"
 #include "common/base/properties.hpp"
@@ -40,6 +41,7 @@ constexpr std::chrono::seconds kOpenPortsPeriod{10};
 struct JvmSetup {
     std::vector<std::filesystem::path> directories;
     ConnectionLimits limits;
+    std::optional<agent_api::Symptom> quiet_log;
 };
 
 // Blocks.
@@ -47,6 +49,8 @@ JvmSetup read_jvm_setup(const NodeFolder& folders, const NodeIdentity& identity)
     JvmSetup setup;
     if (const auto document = load_accepted(folders)) {
         setup.directories = data_dirs(*document, identity.role, paths_of(folders, identity));
+        setup.quiet_log =
+            identity.role == Role::kafka ? find_quiet_log(document->logging.level) : std::nullopt;
     }
     if (identity.role == Role::kafka) {
         setup.limits = read_connection_limits(parse_properties(
@@ -227,6 +231,9 @@ struct SymptomWatch::State : std::enable_shared_from_this<State> {
         log.append_symptoms(next.found, node, now);
         jvm->remote.append_failures(next.found, node.name, now);
         jvm->expiry.append_symptoms(next.found, now);
+        if (jvm->setup.quiet_log) {
+            next.found.push_back(*jvm->setup.quiet_log);
+        }
         if (auto symptom = jvm->voter.symptom(jvm->controller_ports.used, now)) {
             next.found.push_back(*std::move(symptom));
         }
@@ -286,17 +293,8 @@ void SymptomWatch::stop() {
 void SymptomWatch::on_entry(const LogEntry& entry) {
     const auto now = state_->parts.clock.steady();
     state_->log.add(entry, now);
-    if (!state_->jvm) {
-        return;
-    }
-    if (entry.level == LogLevel::info) {
-        state_->jvm->clients.add_log_message(entry.message, now);
-        state_->jvm->remote.add_log_message(entry.message, now);
-        state_->jvm->expiry.add_log_message(entry.message, now);
-    } else if (entry.level == LogLevel::warn) {
-        state_->jvm->clients.add_warning(entry.message, entry.stack);
-    } else if (entry.level == LogLevel::error) {
-        state_->jvm->remote.add_error(entry.logger, entry.message);
+    if (const auto& jvm = state_->jvm) {
+        add_log_entry(entry, now, jvm->clients, jvm->remote, jvm->expiry);
     }
 }
 

@@ -83,6 +83,9 @@ constexpr auto kErrorRows = std::to_array<ErrorRow>({
      "run `ballast logs {node} --since 10m --grep 'Failed authentication'` for the reasons; a "
      "wrong "
      "password, an untrusted certificate and a plaintext client on a TLS port all count"},
+    {kLoginMissing, retriable,
+     "a client uses a SASL listener without logging in; find its address with `ballast logs {node} "
+     "--since 10m --grep 'during SASL handshake'`, and give it a user"},
     {kTooManyConnections, retriable,
      "find the address with `ballast logs {node} --since 10m --grep 'Rejected connection'`, and "
      "make its clients share connections, or raise max.connections.per.ip with `ballast apply`"},
@@ -138,8 +141,9 @@ constexpr auto kCauseRows = std::to_array<CauseRow>({
     {"MESSAGE_TOO_LARGE RECORD_LIST_TOO_LARGE REQUEST_TOO_LARGE", "bytes compression message"},
     {"INVALID_TIMESTAMP", "timestamp message"},
     {"INVALID_RECORD", "cleanup.policy compression message timestamp transaction"},
-    {"AUTHENTICATION_FAILED CLUSTER_AUTHORIZATION_FAILED GROUP_AUTHORIZATION_FAILED "
-     "TOPIC_AUTHORIZATION_FAILED TRANSACTIONAL_ID_AUTHORIZATION_FAILED UNSUPPORTED_SASL_MECHANISM",
+    {"AUTHENTICATION_FAILED AUTHENTICATION_MISSING CLUSTER_AUTHORIZATION_FAILED "
+     "GROUP_AUTHORIZATION_FAILED TOPIC_AUTHORIZATION_FAILED TRANSACTIONAL_ID_AUTHORIZATION_FAILED "
+     "UNSUPPORTED_SASL_MECHANISM",
      "acl auth auto.create class delegation listener principal sasl security ssl super.users"},
     {"GROUP_MAX_SIZE_REACHED INCONSISTENT_GROUP_PROTOCOL INVALID_SESSION_TIMEOUT", "group"},
     {"INVALID_TRANSACTION_TIMEOUT", "transaction"},

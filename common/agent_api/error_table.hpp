@@ -6,6 +6,10 @@
 
 namespace ballast::agent_api {
 
+// A client has sent a request to a SASL listener without logging in. Kafka 3 counts that as a
+// failed login, but Kafka 4 only logs it.
+inline constexpr const char* kLoginMissing = "AUTHENTICATION_MISSING";
+
 enum class ErrorClass : std::uint8_t {
     routine,    // It is a step of the protocol, or no application gets it. It is not even read.
     transient,  // Restarts and rebalances cause it, so it matters only if it goes on for minutes.
