@@ -6,9 +6,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-coordinator.team-a
 rules:
 - apiGroups:
@@ -26,9 +26,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-coordinator.team-a
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -182,9 +182,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders
   namespace: team-a
 ---
@@ -203,10 +203,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     cost-center: orders
     grafana_dashboard: '1'
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-dashboards
   namespace: team-a
 ---
@@ -218,9 +218,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-coordinator
   namespace: team-a
 spec:
@@ -260,7 +260,7 @@ spec:
         - ballast-coordinator
         env:
         - name: BALLAST_VALUES_CHECKSUM
-          value: 2fb0c81a27a457a901a809a625e0556f2469114f1dc6c728cdef47cac170259c
+          value: 5c654da8945f072c1de1bfcd1be57d733940072158a575a8c6dcca2b63ba64df
         - name: BALLAST_POD_NAME
           valueFrom:
             fieldRef:
@@ -375,9 +375,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-mirror-old
   namespace: team-a
 spec:
@@ -482,9 +482,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-controller
   namespace: team-a
 spec:
@@ -516,9 +516,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-coordinator
   namespace: team-a
 spec:
@@ -542,9 +542,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-kafka
   namespace: team-a
 spec:
@@ -589,9 +589,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-zookeeper
   namespace: team-a
 spec:
@@ -628,9 +628,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-test
   namespace: team-a
 spec:
@@ -743,9 +743,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-controller
   namespace: team-a
 spec:
@@ -763,9 +763,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-kafka
   namespace: team-a
 spec:
@@ -783,9 +783,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-zookeeper
   namespace: team-a
 spec:
@@ -803,9 +803,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
     release: prometheus
   name: orders
   namespace: team-a
@@ -826,9 +826,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-coordinator
   namespace: team-a
 rules:
@@ -1006,9 +1006,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-coordinator
   namespace: team-a
 roleRef:
@@ -1028,9 +1028,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-coordinator
   namespace: team-a
 spec:
@@ -1055,9 +1055,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-kafka
   namespace: team-a
 spec:
@@ -1089,9 +1089,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-kafka-bootstrap
   namespace: team-a
 spec:
@@ -1114,10 +1114,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     ballast.dev/listener-type: name
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-kafka-external
   namespace: team-a
 spec:
@@ -1141,10 +1141,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     ballast.dev/listener-type: nodeport
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-kafka-external-0
   namespace: team-a
 spec:
@@ -1166,10 +1166,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     ballast.dev/listener-type: nodeport
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-kafka-external-1
   namespace: team-a
 spec:
@@ -1191,10 +1191,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     ballast.dev/listener-type: nodeport
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-kafka-external-20
   namespace: team-a
 spec:
@@ -1216,10 +1216,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     ballast.dev/listener-type: name
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-kafka-proxied
   namespace: team-a
 spec:
@@ -1244,10 +1244,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     ballast.dev/listener-type: loadbalancer
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-kafka-public
   namespace: team-a
 spec:
@@ -1276,10 +1276,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     ballast.dev/listener-type: loadbalancer
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-kafka-public-0
   namespace: team-a
 spec:
@@ -1305,10 +1305,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     ballast.dev/listener-type: loadbalancer
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-kafka-public-1
   namespace: team-a
 spec:
@@ -1334,10 +1334,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     ballast.dev/listener-type: loadbalancer
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-kafka-public-20
   namespace: team-a
 spec:
@@ -1362,10 +1362,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     ballast.dev/listener-type: tlsroute
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-kafka-routed
   namespace: team-a
 spec:
@@ -1389,10 +1389,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     ballast.dev/listener-type: tlsroute
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-kafka-routed-0
   namespace: team-a
 spec:
@@ -1413,10 +1413,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     ballast.dev/listener-type: tlsroute
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-kafka-routed-1
   namespace: team-a
 spec:
@@ -1437,10 +1437,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     ballast.dev/listener-type: tlsroute
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-kafka-routed-20
   namespace: team-a
 spec:
@@ -1459,9 +1459,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-zookeeper
   namespace: team-a
 spec:
@@ -1497,9 +1497,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-coordinator
   namespace: team-a
 ---
@@ -1511,9 +1511,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
     release: prometheus
   name: orders
   namespace: team-a
@@ -1539,15 +1539,15 @@ metadata:
     ballast.dev/replicas: '2'
     ballast.dev/storage: 1Ti
     ballast.dev/storage-disk-2: 2Ti
-    ballast.dev/values: 2fb0c81a27a457a901a809a625e0556f2469114f1dc6c728cdef47cac170259c
+    ballast.dev/values: 5c654da8945f072c1de1bfcd1be57d733940072158a575a8c6dcca2b63ba64df
   labels:
     app.kubernetes.io/component: kafka
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-kafka
   namespace: team-a
 spec:
@@ -1854,17 +1854,17 @@ metadata:
     ballast.dev/replicas: '1'
     ballast.dev/storage: 4Ti
     ballast.dev/storage-disk-3: 4Ti
-    ballast.dev/values: 2fb0c81a27a457a901a809a625e0556f2469114f1dc6c728cdef47cac170259c
+    ballast.dev/values: 5c654da8945f072c1de1bfcd1be57d733940072158a575a8c6dcca2b63ba64df
   labels:
     app.kubernetes.io/component: kafka
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     ballast.dev/first-id: '20'
     ballast.dev/pool: large
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-kafka-large
   namespace: team-a
 spec:
@@ -2169,15 +2169,15 @@ metadata:
     ballast.dev/budgets: 'true'
     ballast.dev/replicas: '5'
     ballast.dev/storage: 20Gi
-    ballast.dev/values: 2fb0c81a27a457a901a809a625e0556f2469114f1dc6c728cdef47cac170259c
+    ballast.dev/values: 5c654da8945f072c1de1bfcd1be57d733940072158a575a8c6dcca2b63ba64df
   labels:
     app.kubernetes.io/component: zookeeper
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-zookeeper
   namespace: team-a
 spec:
@@ -2408,9 +2408,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-kafka-routed
   namespace: team-a
 spec:
@@ -2431,9 +2431,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-kafka-routed-0
   namespace: team-a
 spec:
@@ -2454,9 +2454,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-kafka-routed-1
   namespace: team-a
 spec:
@@ -2477,9 +2477,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-kafka-routed-20
   namespace: team-a
 spec:
@@ -2500,9 +2500,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-kafka-version.team-a
 spec:
   matchConstraints:
@@ -2526,13 +2526,10 @@ spec:
     apiVersion: v1
     kind: ConfigMap
   validations:
-  - expression: |-
-      variables.revoked == '' || (has(params.metadata.annotations) && 'ballast.dev/end-revocations' in params.metadata.annotations &&
-       params.metadata.annotations['ballast.dev/end-revocations'] == variables.revoked) ||
-      !object.spec.template.spec.containers.exists(c, c.image.matches(':0[.][0-4][.][^/]*-kafka-') &&
-       !oldObject.spec.template.spec.containers.exists(old, old.image == c.image))
-    messageExpression: '''with Ballast 0.4.0, revoked certificates would work again; to accept that, run: kubectl annotate
-      configmap '' + params.metadata.name + '' --overwrite ballast.dev/end-revocations='' + variables.revoked'
+  - expression: '!oldObject.spec.template.spec.containers.exists(old, old.image.contains('':0.6.0-kafka-'')) || !object.spec.template.spec.containers.exists(c,
+      c.image.matches('':0[.][0-4][.][^/]*-kafka-''))'
+    message: Ballast goes back only one release at a time, so roll back to 0.5.0 first; to go further at your own risk, first
+      upgrade with admissionPolicy.enabled=false
   - expression: variables.versions.all(v, v == '' || v >= variables.oldest)
     messageExpression: '''the data of this cluster needs Kafka '' + variables.oldest + '' or later; run helm upgrade with
       -f and your current values'''
@@ -2542,8 +2539,6 @@ spec:
   - expression: object.spec.template.spec.containers .filter(c, !oldObject.spec.template.spec.containers.exists(old, old.image
       == c.image)) .map(c, c.image.find('-kafka-[0-9][.][0-9][.]').find('[0-9][.][0-9]'))
     name: versions
-  - expression: 'has(params.data) && ''revoked-certificates'' in params.data ? params.data[''revoked-certificates''] : '''''
-    name: revoked
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -2553,9 +2548,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     cost-center: orders
-    helm.sh/chart: ballast-0.5.0
+    helm.sh/chart: ballast-0.6.0
   name: orders-kafka-version.team-a
 spec:
   paramRef:

@@ -28,8 +28,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
-    helm.sh/chart: ballast-0.5.0
+    app.kubernetes.io/version: 0.6.0
+    helm.sh/chart: ballast-0.6.0
   name: demo
   namespace: default
 ---
@@ -41,8 +41,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
-    helm.sh/chart: ballast-0.5.0
+    app.kubernetes.io/version: 0.6.0
+    helm.sh/chart: ballast-0.6.0
   name: demo-coordinator
   namespace: default
 spec:
@@ -76,7 +76,7 @@ spec:
         - ballast-coordinator
         env:
         - name: BALLAST_VALUES_CHECKSUM
-          value: 68c4187e528817f3815ebc141013ae296b2e85d7060e5c95798b258b3b67ba2f
+          value: 79ff8cf3524f761ae6067996de2f644f646a3ba18c972302aec855d5a037068c
         - name: BALLAST_POD_NAME
           valueFrom:
             fieldRef:
@@ -87,7 +87,7 @@ spec:
           value: /data
         - name: XDG_CACHE_HOME
           value: /tmp
-        image: ballast/coordinator:0.5.0
+        image: ballast/coordinator:0.6.0
         imagePullPolicy: Never
         livenessProbe:
           failureThreshold: 6
@@ -179,8 +179,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
-    helm.sh/chart: ballast-0.5.0
+    app.kubernetes.io/version: 0.6.0
+    helm.sh/chart: ballast-0.6.0
   name: demo-controller
   namespace: default
 spec:
@@ -212,8 +212,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
-    helm.sh/chart: ballast-0.5.0
+    app.kubernetes.io/version: 0.6.0
+    helm.sh/chart: ballast-0.6.0
   name: demo-coordinator
   namespace: default
 spec:
@@ -237,8 +237,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
-    helm.sh/chart: ballast-0.5.0
+    app.kubernetes.io/version: 0.6.0
+    helm.sh/chart: ballast-0.6.0
   name: demo-kafka
   namespace: default
 spec:
@@ -278,8 +278,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
-    helm.sh/chart: ballast-0.5.0
+    app.kubernetes.io/version: 0.6.0
+    helm.sh/chart: ballast-0.6.0
   name: demo-test
   namespace: default
 spec:
@@ -315,7 +315,7 @@ spec:
     command:
     - sh
     - -euc
-    image: ballast/node:0.5.0-kafka-4.4.0
+    image: ballast/node:0.6.0-kafka-4.4.0
     imagePullPolicy: Never
     name: record
     resources:
@@ -385,8 +385,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
-    helm.sh/chart: ballast-0.5.0
+    app.kubernetes.io/version: 0.6.0
+    helm.sh/chart: ballast-0.6.0
   name: demo-controller
   namespace: default
 spec:
@@ -404,8 +404,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
-    helm.sh/chart: ballast-0.5.0
+    app.kubernetes.io/version: 0.6.0
+    helm.sh/chart: ballast-0.6.0
   name: demo-kafka
   namespace: default
 spec:
@@ -423,8 +423,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
-    helm.sh/chart: ballast-0.5.0
+    app.kubernetes.io/version: 0.6.0
+    helm.sh/chart: ballast-0.6.0
   name: demo-coordinator
   namespace: default
 rules:
@@ -587,8 +587,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
-    helm.sh/chart: ballast-0.5.0
+    app.kubernetes.io/version: 0.6.0
+    helm.sh/chart: ballast-0.6.0
   name: demo-coordinator
   namespace: default
 roleRef:
@@ -608,8 +608,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
-    helm.sh/chart: ballast-0.5.0
+    app.kubernetes.io/version: 0.6.0
+    helm.sh/chart: ballast-0.6.0
   name: demo-coordinator
   namespace: default
 spec:
@@ -634,8 +634,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
-    helm.sh/chart: ballast-0.5.0
+    app.kubernetes.io/version: 0.6.0
+    helm.sh/chart: ballast-0.6.0
   name: demo-kafka
   namespace: default
 spec:
@@ -667,8 +667,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
-    helm.sh/chart: ballast-0.5.0
+    app.kubernetes.io/version: 0.6.0
+    helm.sh/chart: ballast-0.6.0
   name: demo-kafka-bootstrap
   namespace: default
 spec:
@@ -690,8 +690,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
-    helm.sh/chart: ballast-0.5.0
+    app.kubernetes.io/version: 0.6.0
+    helm.sh/chart: ballast-0.6.0
   name: demo-coordinator
   namespace: default
 ---
@@ -702,14 +702,14 @@ metadata:
     ballast.dev/budgets: 'true'
     ballast.dev/replicas: '3'
     ballast.dev/storage: 10Gi
-    ballast.dev/values: 68c4187e528817f3815ebc141013ae296b2e85d7060e5c95798b258b3b67ba2f
+    ballast.dev/values: 79ff8cf3524f761ae6067996de2f644f646a3ba18c972302aec855d5a037068c
   labels:
     app.kubernetes.io/component: kafka
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.5.0
-    helm.sh/chart: ballast-0.5.0
+    app.kubernetes.io/version: 0.6.0
+    helm.sh/chart: ballast-0.6.0
   name: demo-kafka
   namespace: default
 spec:
@@ -747,7 +747,7 @@ spec:
         - /usr/bin/ballast-agent
         command:
         - ballast-init
-        image: ballast/node:0.5.0-kafka-4.4.0
+        image: ballast/node:0.6.0-kafka-4.4.0
         imagePullPolicy: Never
         livenessProbe:
           failureThreshold: 6
@@ -830,7 +830,7 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.name
-        image: ballast/node:0.5.0-kafka-4.4.0
+        image: ballast/node:0.6.0-kafka-4.4.0
         imagePullPolicy: Never
         name: join
         resources:
