@@ -135,7 +135,9 @@ net::awaitable<Result<void>> AclObserver::raise_level() {
     CO_TRY_VOID(co_await run_blocking(
         disk_, [record = record_, level] { return write_file_durably(record, level); }));
     earlier_level_ = level;
-    co_return co_await level_.set(kEveryRequest);
+    const auto raised = co_await level_.set(kEveryRequest);
+    may_rise_until_ = raised ? SteadyTime{} : clock_.steady() + std::chrono::minutes{5};
+    co_return raised;
 }
 
 // A level that somebody else has set meanwhile stays, and so does that of a new JVM.
@@ -146,6 +148,8 @@ net::awaitable<Result<void>> AclObserver::restore_level() {
     CO_TRY(const auto level, co_await level_.read());
     if (level == kEveryRequest) {
         CO_TRY_VOID(co_await level_.set(earlier_level_));
+    } else if (clock_.steady() < may_rise_until_) {
+        co_return Result<void>{};
     }
     co_await run_blocking(disk_, [record = record_] {
         std::error_code error;

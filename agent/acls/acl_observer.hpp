@@ -67,6 +67,7 @@ class AclObserver {
     std::filesystem::path record_;
     AuthorizerLevel level_;
     std::string earlier_level_;  // as in `record_`; empty unless this agent must restore it
+    SteadyTime may_rise_until_;  // A change that was not answered may still take effect.
     std::optional<Observation> observation_;
     Turns turns_{4};
 

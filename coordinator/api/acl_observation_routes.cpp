@@ -39,6 +39,8 @@ Json::Value observation_value(const AclObservation& observation) {
     out["state"] = observation.outcome ? "DONE" : observation.is_observing ? "RUNNING" : "STARTING";
     out["seconds"] = observation.observed.count();
     out["acls"] = acls_json(missing.acls);
+    out["creatable"] = acls_json(missing.creatable);
+    out["undecided"] = text_array(missing.undecided);
     out["denied"] = text_array(missing.denied);
     out["gaps"] = text_array(missing.gaps);
     for (const auto& [node, gap] : observation.gaps) {

@@ -19,6 +19,7 @@ using agent_api::AclUsesRequest;
 // A node that hangs delays the next round, which must come before the other nodes' leases end.
 constexpr std::chrono::seconds kBetweenAclRounds{2};
 constexpr std::chrono::seconds kAclRoundLimit{15};
+constexpr std::chrono::minutes kUnreadLimit{2};
 static_assert(kBetweenAclRounds + kAclRoundLimit < agent_api::kAclUsesLease);
 
 net::awaitable<Result<AclUses>> ask_acl_uses(agent_api::Agent* agent, AclUsesRequest request) {
@@ -65,6 +66,10 @@ class AclRounds {
             co_await async_pause(std::chrono::milliseconds{50});
             const auto now = parts_.clock.steady();
             observation_.observed = std::chrono::floor<std::chrono::seconds>(now - began);
+            if (now - observation_.read > kUnreadLimit) {
+                note_gap("the observation", "ended early, because nobody asked for its result");
+                break;
+            }
             if (observation_.ends_now || observation_.observed >= observation_.duration) {
                 break;
             }
@@ -90,7 +95,13 @@ class AclRounds {
     std::set<agent_api::AclUse> uses_;
 
     net::awaitable<void> ask_round(AclUsesRequest request) {
-        for (const auto& node : parts_.view()->nodes) {
+        const auto view = parts_.view();
+        for (const auto& broker : view->kafka.brokers) {
+            if (find_broker(*view, broker.id) == nullptr) {
+                note_gap(fmt::format("broker {}", broker.id), "is not a node of this cluster");
+            }
+        }
+        for (const auto& node : view->nodes) {
             if (node.role != Role::zookeeper && known_.emplace(node.name, 0).second &&
                 !request.is_first) {
                 note_gap(node.name, "was added meanwhile");

@@ -24,7 +24,8 @@ std::string describe_use(const AclUse& use) {
 std::optional<kafka::Acl> acl_for(const AclUse& use) {
     const auto resource = acl_code(AclPart::resource, use.resource);
     const auto operation = acl_code(AclPart::operation, use.operation);
-    if (!resource || !operation || use.name == "*" || use.principal == guard::kEveryPrincipal) {
+    if (!resource || !operation || use.name == "*" || use.name.empty() ||
+        use.principal == guard::kEveryPrincipal) {
         return std::nullopt;
     }
     return kafka::Acl{.resource = *resource,
@@ -72,52 +73,88 @@ bool is_needless(const AclUse& use, const std::set<AclUse>& uses,
     return use.operation == "DESCRIBE_CONFIGS" && also_uses("ALTER_CONFIGS");
 }
 
+// Returns the resources on which some client did more than look.
+std::set<std::pair<std::string, std::string>> find_active_resources(const std::set<AclUse>& uses) {
+    std::set<std::pair<std::string, std::string>> active;
+    for (const auto& use : uses) {
+        if (!use.is_denied &&
+            (use.resource == "CLUSTER" || !use.operation.starts_with("DESCRIBE"))) {
+            active.emplace(use.resource, use.name);
+        }
+    }
+    return active;
+}
+
+// The requests that one sentence is about.
+struct UseRemark {
+    const char* sentence;
+    std::vector<std::string> subjects = {};
+};
+
+std::vector<std::string> remarks_of(std::initializer_list<UseRemark> remarks) {
+    constexpr std::size_t kMostSubjects = 3;
+    std::vector<std::string> texts;
+    for (const auto& [sentence, subjects] : remarks) {
+        if (!subjects.empty()) {
+            texts.push_back(fmt::format("{}: {}", first_few(subjects, kMostSubjects), sentence));
+        }
+    }
+    return texts;
+}
+
 }  // namespace
 
 MissingAcls find_missing_acls(const std::set<AclUse>& uses, const std::vector<kafka::Acl>& before,
                               const std::vector<kafka::Acl>& after) {
     constexpr std::size_t kMostDenied = 20;
-    constexpr std::size_t kMostInGap = 3;
     guard::AclIndex index;
     for (const auto& acl : after) {
         index.add(acl);
     }
     const auto producers = find_producers(uses, after);
+    const auto active = find_active_resources(uses);
+    UseRemark inexpressible{"no ACL can allow only this, so change the client or allow it more"};
+    UseRemark idle{
+        "nobody read or wrote there, and the first ACL would lock out whoever does; observe for "
+        "longer, or create the ACLs of its users with `ballast acl allow`"};
+    UseRemark deleting{
+        "this ACL would allow deleting every topic; run `ballast acl deny USER delete --cluster` "
+        "and observe again to learn the topics"};
+    UseRemark locked_out{"an ACL that was created meanwhile locks this client out"};
     MissingAcls missing;
-    std::vector<std::string> inexpressible;
-    std::vector<std::string> locked_out;
     for (const auto& use : uses) {
         const auto acl = acl_for(use);
         if (use.is_denied) {
             missing.denied.push_back(describe_use(use));
         } else if (!acl) {
-            inexpressible.push_back(describe_use(use));
-        } else if (is_needless(use, uses, producers) || index.allows(*acl, false)) {
+            inexpressible.subjects.push_back(describe_use(use));
+        } else if (is_needless(use, uses, producers) || index.allows(*acl, false) ||
+                   !why_resource_never_matches(*acl).empty()) {
             continue;
         } else if (index.protects(*acl)) {
-            locked_out.push_back(describe_use(use));
+            locked_out.subjects.push_back(describe_use(use));
         } else {
             missing.acls.push_back(*acl);
+            if (!active.contains({use.resource, use.name})) {
+                idle.subjects.push_back(describe_use(use));
+            } else if (use.resource == "CLUSTER" && use.operation == "DELETE") {
+                deleting.subjects.push_back(describe_use(use));
+            } else {
+                missing.creatable.push_back(*acl);
+            }
         }
     }
     missing.denied.resize(std::min(missing.denied.size(), kMostDenied));
+    missing.undecided = remarks_of({inexpressible, idle, deleting});
 
-    // The agents did not count the requests that these allowed.
     const std::set kept(after.begin(), after.end());
-    std::vector<std::string> removed;
+    UseRemark removed{"this ACL was removed meanwhile, and its requests were not counted"};
     for (const auto& acl : before) {
         if (!kept.contains(acl)) {
-            removed.push_back(describe_acl(acl));
+            removed.subjects.push_back(describe_acl(acl));
         }
     }
-    for (const auto& [what, list] :
-         {std::pair{"no ACL can allow only this request", &inexpressible},
-          {"an ACL that was created meanwhile locks this client out", &locked_out},
-          {"an ACL was removed meanwhile", &removed}}) {
-        if (!list->empty()) {
-            missing.gaps.push_back(fmt::format("{}: {}", what, first_few(*list, kMostInGap)));
-        }
-    }
+    missing.gaps = remarks_of({locked_out, removed});
     return missing;
 }
 

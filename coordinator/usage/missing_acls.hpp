@@ -17,8 +17,10 @@ namespace ballast::coordinator {
 
 struct MissingAcls {
     std::vector<kafka::Acl> acls = {};
-    std::vector<std::string> denied = {};  // such as "User:bob WRITE on TOPIC orders"
-    std::vector<std::string> gaps = {};    // why `acls` may be incomplete
+    std::vector<kafka::Acl> creatable = {};   // those of `acls` that need no person's decision
+    std::vector<std::string> undecided = {};  // what to do about the other requests
+    std::vector<std::string> denied = {};     // such as "User:bob WRITE on TOPIC orders"
+    std::vector<std::string> gaps = {};       // why `acls` may be incomplete
 };
 
 // `before` and `after` are the cluster's ACLs at the beginning and the end of the observation.

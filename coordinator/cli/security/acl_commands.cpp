@@ -92,33 +92,42 @@ Result<int> run_acl_missing(const Reader& read, const ClusterChoice& choice, Ter
     }
     TRY_VOID(read_acls(choice));  // refused where nobody asks for any
     TRY(const auto observed, observe_requests(read.duration("for"), choice, terminal));
-    TRY(const auto missing,
-        observed["acls"].empty() ? std::vector<Acl>() : acls_from_json(observed["acls"]));
+    const auto acls_in = [&](const char* member) {
+        return observed[member].empty() ? std::vector<Acl>() : acls_from_json(observed[member]);
+    };
+    TRY(const auto missing, acls_in("acls"));
+    TRY(const auto creatable, acls_in("creatable"));
+    terminal.collect_result();
+    terminal.result() = acl_list_answer(missing);
+    for (const auto* const member : {"seconds", "undecided", "denied", "gaps"}) {
+        terminal.result()[member] = observed[member];
+    }
+    if (!missing.empty() && !is_structured(read.output())) {
+        terminal.write(page_of(missing, terminal));
+    }
     if (!observed["complete"].asBool()) {
-        terminal.collect_result();
-        terminal.result() = acl_list_answer(missing);
-        terminal.result()["gaps"] = observed["gaps"];
-        if (!missing.empty() && !is_structured(read.output())) {
-            print_acls(missing, read.output(), terminal);
-        }
         return fail(ErrorKind::unreachable,
                     "the observation has gaps, so it cannot tell which ACLs are missing, and none "
                     "was created; correct what the warnings name, and run the command again",
                     "OBSERVATION_INCOMPLETE");
     }
-    if (missing.empty() && read.output() == OutputFormat::table) {
+    const bool creates = read.flag("allow") && !creatable.empty();
+    if (creates) {
+        const AclRequest request{"acls", creatable, {.yes = read.flag("yes")}};
+        TRY_VOID(make_acl_change(choice, request, terminal));
+        terminal.write_error(fmt::format("created {} of the {} ACLs listed above\n",
+                                         creatable.size(), missing.size()));
+    }
+    if ((!creates && !missing.empty()) || !observed["undecided"].empty() ||
+        !observed["denied"].empty()) {
+        terminal.failure() = {.message = "clients lack ACLs", .code = "ACLS_MISSING"};
+        return kExitNo;
+    }
+    if (missing.empty()) {
         terminal.write(
             fmt::format("no client used a resource that has no ACL during this period ({})\n",
                         format_duration(std::chrono::seconds{observed["seconds"].asInt()})));
-        return kExitDone;
     }
-    print_acls(missing, read.output(), terminal);
-    if (missing.empty() || !read.flag("allow")) {
-        return missing.empty() ? kExitDone : kExitNo;
-    }
-    const AclRequest request{"acls", missing, {.yes = read.flag("yes")}};
-    TRY_VOID(make_acl_change(choice, request, terminal));
-    terminal.write_error("created the ACLs listed above\n");
     return kExitDone;
 }
 
@@ -263,7 +272,8 @@ CommandSpec acl_missing_spec() {
             "allowEveryoneIfNoAclFound were false. The coordinator observes all brokers and "
             "controllers for the duration of --for. The first ACL on a resource denies all other "
             "clients, so --allow creates the ACLs for all observed clients together, after a "
-            "confirmation. Requests that were denied are shown as warnings.",
+            "confirmation. Warnings name the requests that were denied, and the ACLs that --allow "
+            "leaves to you.",
         .options = {{.name = "for",
                      .value = duration("TIME", 1, 86'400),
                      .fallback = "30s",
@@ -275,7 +285,7 @@ CommandSpec acl_missing_spec() {
         .examples = {{"ballast acl missing --for 10m", "Observe the clients for 10 minutes"}},
         .exit_codes = {
             {0, "no ACLs are missing, or --allow created them"},
-            {1, "ACLs are missing"},
+            {1, "ACLs are missing, or a request was denied"},
             {3, "a node was not observed throughout, or the coordinator did not respond"},
             {4,
              "authorization is not enabled, another observation is running, or --allow was not "

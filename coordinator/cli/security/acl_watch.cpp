@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <optional>
 #include <set>
 #include <string>
 
@@ -47,9 +48,12 @@ Result<Json::Value> observe_requests(std::chrono::milliseconds time, const Clust
         ask_coordinator(coordinator, {.method = "POST", .target = path, .body = to_json(body)}));
     const auto own = path + "/" + latest["id"].asString();
     std::set<std::string> shown;
-    for (bool has_begun = false; latest["state"] != "DONE";) {
+    bool has_begun = false;
+    std::optional<bool> is_early_end_wanted;
+    while (latest["state"] != "DONE") {
         http::ClientRequest request{.target = own};
         if (interrupts.wait(std::chrono::milliseconds{250})) {
+            is_early_end_wanted = is_early_end_wanted.value_or(has_begun && interrupts.is_ctrl_c());
             request = {.method = "POST", .target = own + "/finish", .body = "{}"};
         }
         TRY(latest, ask_for_observation(coordinator, request, interrupts));
@@ -63,6 +67,15 @@ Result<Json::Value> observe_requests(std::chrono::milliseconds time, const Clust
                 print_warning(terminal, printable(gap.asString()));
             }
         }
+    }
+    if (latest["complete"].asBool() &&
+        !is_early_end_wanted.value_or(latest["seconds"].asInt() >= body["seconds"].asInt())) {
+        latest["complete"] = false;
+        print_warning(terminal,
+                      latest["gaps"].append("the observation was ended early").asString());
+    }
+    for (const auto& remark : latest["undecided"]) {
+        print_warning(terminal, printable(remark.asString()));
     }
     for (const auto& denial : latest["denied"]) {
         print_warning(terminal, "denied: " + printable(denial.asString()));

@@ -11,8 +11,9 @@
 
 namespace ballast::cli {
 
-// Returns the finished AclObservation, after printing its gaps and denied requests as warnings.
-// Ctrl-C ends it early. Errors: as ask_coordinator(); unreachable, if the observation was lost.
+// Returns the finished AclObservation, after printing what needs attention as warnings. Ctrl-C
+// shortens its period, whereas any other early end makes it incomplete. Errors: as
+// ask_coordinator(); unreachable, if the observation was lost.
 Result<Json::Value> observe_requests(std::chrono::milliseconds time, const ClusterChoice& choice,
                                      Terminal& terminal);
 

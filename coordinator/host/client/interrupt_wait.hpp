@@ -7,9 +7,9 @@
 
 namespace ballast {
 
-// Made before any thread is started. While it lives, SIGINT and SIGTERM are taken only by wait(),
-// by one thread at a time. Once one was taken, the command is ending: later ones are ignored, so
-// that they do not change its exit code.
+// While it lives, SIGINT and SIGTERM are taken only by wait(), by one thread at a time. Once one
+// was taken, the command is ending: later ones are ignored, so that they do not change its exit
+// code.
 class InterruptWait {
   public:
     InterruptWait();
@@ -19,11 +19,15 @@ class InterruptWait {
 
     // True when a signal arrived, also before the call; false when the time is over.
     bool wait(std::chrono::milliseconds limit);
+    // Whether the signal was Ctrl-C, and not SIGTERM.
+    bool is_ctrl_c() const { return taken_ == SIGINT; }
 
   private:
     sigset_t signals_{};
     sigset_t previous_{};
-    bool taken_ = false;
+    struct sigaction on_interrupt_{};
+    struct sigaction on_termination_{};
+    int taken_ = 0;
 };
 
 // Twice a second. False: the time is over, or Ctrl-C came.

@@ -109,6 +109,9 @@ class AclMissing(unittest.TestCase):
         command.process.send_signal(signal.SIGHUP)
         eventually(lambda: self.cluster.ballast("acl missing --for 1s"))
         self.assertEqual(self.levels(), {"INFO"})
+        command = self.observe("--allow --yes")
+        command.process.terminate()
+        self.assertEqual(json.loads(command.finish(3))["gaps"], ["the observation was ended early"])
 
     def test_3_a_frozen_coordinator_and_a_killed_agent(self):
         command = self.observe()
@@ -134,6 +137,23 @@ class AclMissing(unittest.TestCase):
         self.cluster.settle()
         self.assertEqual(self.levels(), {"INFO"})
         self.assertCountEqual(self.cluster.kafka.acls(), before)
+
+    def test_5_an_idle_producer_and_a_deletion(self):
+        for topic in "idle", "scratch", "second-scratch":
+            self.cluster.topic(topic, replicas=[[0]])
+        rare, tool = self.connect("rare"), self.connect("tool")
+        # The first test gave the cluster its only ACL.
+        self.cluster.ballast("acl remove tool create --cluster --allow-less-security")
+        command = self.observe("--allow --yes")
+        rare.ask(3, 1, array(text("idle")))
+        tool.delete("scratch")
+        self.assertEqual(len(json.loads(command.interrupt(1))["undecided"]), 2)
+        self.assertEqual(rare.produce("idle"), 0)
+
+        self.cluster.ballast("acl deny tool delete --cluster --yes")
+        command = self.observe()
+        tool.delete("second-scratch")
+        self.assertEqual([one["name"] for one in json.loads(command.interrupt(1))["acls"]], ["second-scratch"])
 
 
 if __name__ == "__main__":

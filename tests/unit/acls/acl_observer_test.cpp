@@ -112,6 +112,9 @@ TEST_F(ObservedNode, RestoresALevelWhoseChangeWasNotAnswered) {
     loses_answer_ = true;
     EXPECT_FALSE(ask({.is_first = true}));
     loses_answer_ = false;
+    level_ = "WARN";  // The broker applies the change late.
+    EXPECT_TRUE(tick());
+    level_ = "DEBUG";
     EXPECT_TRUE(tick());
     EXPECT_EQ(level_, "WARN");
 }

@@ -41,9 +41,23 @@ TEST(FindMissingAcls, GrantsNoWildcardAndNothingThatSomebodyHasClosedMeanwhile) 
                                           {"User:b", "WRITE", "TOPIC", "closed"}},
                                          may_write("c", "opened"), may_write("b", "closed"));
     EXPECT_THAT(found.acls, IsEmpty());
-    EXPECT_THAT(found.gaps, ElementsAre(testing::AllOf(HasSubstr("GROUP *"), HasSubstr("LATER")),
-                                        testing::EndsWith("out: User:a WRITE on TOPIC closed"),
+    EXPECT_THAT(found.undecided,
+                ElementsAre(testing::AllOf(HasSubstr("GROUP *"), HasSubstr("LATER"))));
+    EXPECT_THAT(found.gaps, ElementsAre(testing::StartsWith("User:a WRITE on TOPIC closed: "),
                                         HasSubstr("topic opened")));
+}
+
+TEST(FindMissingAcls, LeavesToAPersonWhatWouldCloseAnIdleTopicOrAllowEveryDeletion) {
+    const auto found = find_missing_acls({{"User:a", "DELETE", "CLUSTER", "kafka-cluster"},
+                                          {"User:a", "WRITE", "TOPIC", "busy"},
+                                          {"User:a", "DESCRIBE", "TOPIC", "no,name"},
+                                          {"User:ui", "DESCRIBE", "TOPIC", "busy"},
+                                          {"User:ui", "DESCRIBE", "TOPIC", "idle"}},
+                                         {}, {});
+    EXPECT_EQ(found.acls.size(), 4U);
+    const auto is_on_busy = testing::Field(&kafka::Acl::name, "busy");
+    EXPECT_THAT(found.creatable, ElementsAre(is_on_busy, is_on_busy));
+    EXPECT_THAT(found.undecided, ElementsAre(HasSubstr("TOPIC idle"), HasSubstr("every topic")));
 }
 
 }  // namespace

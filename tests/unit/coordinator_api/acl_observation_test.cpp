@@ -78,6 +78,8 @@ struct TallyingAgent final : agent_api::Agent {
 class AclObservations : public testing::Test {
   protected:
     AclObservations() {
+        api_.view().kafka.brokers.resize(1);
+        api_.view().kafka.brokers[0].id = 0;
         api_.view().nodes = {{.name = "kafka-0", .role = Role::kafka},
                              {.name = "controller-100", .role = Role::controller},
                              {.name = "zookeeper-1", .role = Role::zookeeper}};
@@ -91,7 +93,8 @@ class AclObservations : public testing::Test {
                                   agents_[node].node = node;
                                   return &agents_[node];
                               }};
-        AclObservation observation{.duration = std::chrono::seconds{5}};
+        AclObservation observation{.duration = std::chrono::seconds{5},
+                                   .read = clock_.steady() - unread_};
         co_await observe_acls(parts, observation,
                               []() -> boost::asio::awaitable<Result<std::vector<kafka::Acl>>> {
                                   co_return std::vector<kafka::Acl>();
@@ -111,6 +114,7 @@ class AclObservations : public testing::Test {
     }
 
     Api api_;
+    std::chrono::minutes unread_{0};
     ballast::test::HastyClock clock_;
     std::map<std::string, TallyingAgent> agents_;
 };
@@ -121,6 +125,13 @@ TEST_F(AclObservations, CoverBrokersAndControllers) {
     EXPECT_THAT(observation.outcome.value_or(MissingAcls{}).acls,
                 testing::ElementsAre(testing::Field(&kafka::Acl::name, "controller-100"),
                                      testing::Field(&kafka::Acl::name, "kafka-0")));
+}
+
+TEST_F(AclObservations, HaveAGapForAForeignBrokerAndEndIfNobodyReadsThem) {
+    api_.view().kafka.brokers.emplace_back().id = 7;
+    unread_ = std::chrono::minutes{2};
+    EXPECT_THAT(gaps_with(TallyingAgent().gap),
+                testing::AllOf(HasSubstr("broker 7 is not a node"), HasSubstr("ended early")));
 }
 
 TEST_F(AclObservations, HaveAGapUnlessEveryNodeWasObservedThroughout) {
