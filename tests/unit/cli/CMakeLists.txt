@@ -15,7 +15,7 @@ ballast_test(cli_overview_test
   SOURCES overview_pages_test.cpp top_clients_test.cpp
   DEPS ballast_cli jsoncpp_lib)
 ballast_test(cli_canary_test
-  SOURCES canary_page_test.cpp
+  SOURCES canary_page_test.cpp interrupt_wait_test.cpp
   DEPS ballast_cli)
 ballast_test(cli_contexts_test
   SOURCES contexts_test.cpp pod_files_test.cpp
