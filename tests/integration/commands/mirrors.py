@@ -23,7 +23,7 @@ def status(target, name):
 @judges("mirror create", "mirror run", "mirror cutover", "mirror status", "mirror delete")
 def cutover(older, single):
     running = start_mirror(older, single, "moved")
-    command = f"mirror cutover moved --command-config {older.admin} --quiet-period 2s"
+    command = f"mirror cutover moved --command-config {older.admin} --quiet-period 5s"
     eventually(lambda: single.ballast(command), 90)
     assert single.read("moved", "moved") == numbers(5, 25)
     older.kafka.write(older.admin, "moved", ["late"])

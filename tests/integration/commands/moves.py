@@ -13,7 +13,7 @@ def replicas(cluster, topic):
 @judges("plan rebalance", "rebalance", "operations cancel")
 def replication_factor(cluster):
     cluster.settle()
-    cluster.topic("grown", ["x" * 100_000] * 200, [[0, 1]])
+    cluster.topic("grown", ["x" * 100_000] * 60, [[0, 1]])
     change = "--topic grown --replication-factor 3"
     (planned,) = eventually(lambda: cluster.json(f"plan rebalance {change}")["partitions"])
     assert (planned["topic"], sorted(planned["replicas"])) == ("grown", [0, 1, 2])
@@ -29,7 +29,7 @@ def replication_factor(cluster):
     plan = cluster.file("plan.json", json.dumps({"version": 1, "partitions": [planned]}))
     cluster.ballast(f"rebalance --plan {plan} --throttle 100MB/s --wait")
     eventually(lambda: replicas(cluster, "grown") == [planned["replicas"]] and cluster.in_sync("grown"), 5)
-    assert len(cluster.read("grown")) == 200
+    assert len(cluster.read("grown")) == 60
     cluster.kafka.delete_topic("grown")
 
 

@@ -1,8 +1,6 @@
 """Stops, restarts, drains and repairs of nodes, and new agents."""
 
-import contextlib
 import os
-import pathlib
 import shutil
 
 from checks import error_of, judges, numbers, rows
@@ -119,15 +117,13 @@ def lost_disk(cluster):
     cluster.settle()
 
 
-def programs_in_use(cluster, name):
-    """Returns the last bytes of the file that each process of this program runs."""
+def programs_in_use(cluster, directory):
+    """Returns the last bytes of the program of each agent or coordinator below this directory."""
     endings = []
-    for pid in processes(f"{cluster.folder}/"):
-        with contextlib.suppress(FileNotFoundError):
-            if name.startswith(pathlib.Path(f"/proc/{pid}/comm").read_text().strip()):
-                with open(f"/proc/{pid}/exe", "rb") as program:
-                    program.seek(-5, os.SEEK_END)
-                    endings.append(program.read())
+    for pid in processes(f" run --node-dir {cluster.folder / directory}"):
+        with open(f"/proc/{pid}/exe", "rb") as program:
+            program.seek(-5, os.SEEK_END)
+            endings.append(program.read())
     return endings
 
 
@@ -142,10 +138,10 @@ def new_programs(cluster):
     jvms = cluster.jvms()
     with cluster.load(cluster.topic("updated")):
         cluster.ballast(f"agent upgrade kafka-1 --binary {other}/ballast-agent")
-        assert programs_in_use(cluster, "ballast-agent").count(b"other") == 1
+        assert programs_in_use(cluster, "nodes").count(b"other") == 1
         cluster.environment["PATH"] = f"{other}:{cluster.environment['PATH']}"
         cluster.ballast("update")
-        assert programs_in_use(cluster, "ballast-agent") == [b"other"] * 3
-        assert programs_in_use(cluster, "ballast-coordinator") == [b"other"]
+        assert programs_in_use(cluster, "nodes") == [b"other"] * 3
+        assert programs_in_use(cluster, "coordinator") == [b"other"]
     assert cluster.jvms() == jvms
     cluster.settle()

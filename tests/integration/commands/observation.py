@@ -1,6 +1,5 @@
 """The commands that look at a cluster. Each must find what was planted for it."""
 
-import collections
 import json
 import re
 import tarfile
@@ -29,12 +28,13 @@ def risky_topic(cluster):
 
 @judges("top")
 def leaders_and_quorum(cluster):
-    def leaders():
-        return {node["name"]: node["kafka"]["leaders"] for node in cluster.json("top")["nodes"]}
+    def counts_as_kafka_does():
+        partitions = [one for topic in cluster.kafka.topics() for one in cluster.kafka.partitions(topic)]
+        shown = {node["id"]: node["kafka"]["leaders"] for node in cluster.json("top")["nodes"]}
+        return shown == {broker: [one["leader"] for one in partitions].count(broker) for broker in range(3)}
 
     cluster.topic("skewed", replicas=[[1, 2, 0]] * 7)
-    partitions = [one for topic in cluster.kafka.topics() for one in cluster.kafka.partitions(topic)]
-    eventually(lambda: leaders() == collections.Counter(f"kafka-{one['leader']}" for one in partitions), 30)
+    eventually(counts_as_kafka_does, 30)
     assert f"leader kafka-{cluster.kafka.quorum()['leader']}" in cluster.ballast("top")
     cluster.kafka.delete_topic("skewed")
 
