@@ -25,6 +25,24 @@
 namespace ballast::coordinator {
 namespace {
 
+// Kafka lists no reassignment for a topic that was just deleted, while a broker may still report
+// its replicas. Such a partition seems to have arrived, except that its new replicas are not in
+// sync.
+bool is_doubtful(const Moves& moves, const MoveSurvey& survey, std::size_t i) {
+    const auto& move = (*moves.all)[i];
+    return !moves.back && survey.place(i) == MovePlace::there &&
+           copies_made(move.from, survey.out_of_sync(i, move.to)) > 0;
+}
+
+bool has_doubtful(const Moves& moves, const MoveSurvey& survey) {
+    for (std::size_t i = 0; i < moves.all->size(); ++i) {
+        if (is_doubtful(moves, survey, i)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void count_progress(const Moves& moves, const MoveSurvey& survey, const MoveState& moving,
                     MoveProgress& progress) {
     progress = {};
@@ -33,7 +51,7 @@ void count_progress(const Moves& moves, const MoveSurvey& survey, const MoveStat
         if (survey.place(i) == MovePlace::gone || survey.place(i) == MovePlace::elsewhere) {
             continue;
         }
-        const bool is_done = survey.place(i) == MovePlace::there;
+        const bool is_done = survey.place(i) == MovePlace::there && !is_doubtful(moves, survey, i);
         const bool is_copied = is_done || survey.place(i) == MovePlace::doubled;
         progress.partitions_done += is_done ? 1 : 0;
         const auto& have = moves.back ? move.to : move.from;
@@ -428,7 +446,8 @@ bool follow_moves(Operation& operation, const MoveParts& parts, const Situation&
                    moving, now.now, step);
             return false;
         }
-        if ((moves.back || waits > 0) && !has_settled(moving, now.view.kafka)) {
+        if ((moves.back || waits > 0 || has_doubtful(moves, survey)) &&
+            !has_settled(moving, now.view.kafka)) {
             return false;
         }
         follow({}, moves, survey, moving, now.now, step);

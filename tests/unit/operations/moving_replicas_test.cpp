@@ -415,6 +415,23 @@ TEST_F(MovingReplicas, CountNothingAsMovedWhoseTopicWasDeleted) {
     EXPECT_THAT(cluster.limits, IsEmpty());
 }
 
+TEST_F(MovingReplicas, DoNotEndByTheLastReplicasOfADeletedTopic) {
+    begin();
+    while (cluster.most_at_once == 0) {
+        tick();
+    }
+    for (auto& one : cluster.partitions) {
+        one = {};
+        one.replicas = kAfter;
+        one.isr = {0, 1};
+    }
+    EXPECT_FALSE(run(3));
+    EXPECT_EQ(step.moved.bytes.done, 0);
+    cluster.partitions.clear();
+    ASSERT_TRUE(run());
+    EXPECT_EQ(book.all().back().moves.count(), 0U);
+}
+
 TEST_F(MovingReplicas, CountOnlyWhatTheyHaveMovedThemselves) {
     cluster.partitions[7].replicas = {3, 2, 1};
     cluster.partitions[7].isr = {1, 2, 3};
