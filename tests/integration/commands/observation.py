@@ -29,7 +29,8 @@ def risky_topic(cluster):
 @judges("top")
 def leaders_and_quorum(cluster):
     def counts_as_kafka_does():
-        partitions = [one for topic in cluster.kafka.topics() for one in cluster.kafka.partitions(topic)]
+        topics = set(cluster.kafka.topics()) - {"__ballast_canary"}  # Ballast leaves its own topic out.
+        partitions = [one for topic in topics for one in cluster.kafka.partitions(topic)]
         shown = {node["id"]: node["kafka"]["leaders"] for node in cluster.json("top")["nodes"]}
         return shown == {broker: [one["leader"] for one in partitions].count(broker) for broker in range(3)}
 
