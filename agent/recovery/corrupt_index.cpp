@@ -13,6 +13,7 @@
 #include "agent/recovery/all_conditions.hpp"
 #include "agent/recovery/broker_end.hpp"
 #include "agent/recovery/log_text.hpp"
+#include "common/cluster/partition_name.hpp"
 
 namespace ballast::agent {
 namespace corrupt_index {
@@ -71,7 +72,8 @@ std::optional<Finding> in_log(const LogEntry& entry) {
 
 std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
     const auto* entry = startup_failure_saying(facts, kRefused);
-    if (entry == nullptr) {
+    // `node replace-replica` cannot replace the metadata log.
+    if (entry == nullptr || sentence_with(*entry, kRefused).contains(kMetadataLog)) {
         return std::nullopt;
     }
     const auto sentence = sentence_with(*entry, kRefused);

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 
 #include "common/base/first_few.hpp"
 #include "common/kafka/canary_topic_name.hpp"
@@ -73,12 +74,15 @@ bool is_needless(const AclUse& use, const std::set<AclUse>& uses,
     return use.operation == "DESCRIBE_CONFIGS" && also_uses("ALTER_CONFIGS");
 }
 
-// Returns the resources on which some client did more than look.
+// Returns the resources on which some client did more than look. Of a topic, that is its producer,
+// because an idle one only describes it, while its consumers keep reading.
 std::set<std::pair<std::string, std::string>> find_active_resources(const std::set<AclUse>& uses) {
     std::set<std::pair<std::string, std::string>> active;
     for (const auto& use : uses) {
         if (!use.is_denied &&
-            (use.resource == "CLUSTER" || !use.operation.starts_with("DESCRIBE"))) {
+            (use.resource == "TOPIC"
+                 ? use.operation == "WRITE"
+                 : use.resource == "CLUSTER" || !use.operation.starts_with("DESCRIBE"))) {
             active.emplace(use.resource, use.name);
         }
     }
@@ -115,13 +119,15 @@ MissingAcls find_missing_acls(const std::set<AclUse>& uses, const std::vector<ka
     const auto active = find_active_resources(uses);
     UseRemark inexpressible{"no ACL can allow only this, so change the client or allow it more"};
     UseRemark idle{
-        "nobody read or wrote there, and the first ACL would lock out whoever does; observe for "
-        "longer, or create the ACLs of its users with `ballast acl allow`"};
+        "a client only described this, perhaps because it was idle, and the first ACL would lock "
+        "it out; observe for longer, or create the ACLs of all its users with `ballast acl allow`"};
     UseRemark deleting{
-        "this ACL would allow deleting every topic; run `ballast acl deny USER delete --cluster` "
-        "and observe again to learn the topics"};
+        "this ACL would allow deleting every topic, so --allow creates none at all; create the "
+        "other ACLs of the cluster resource, or close it with `ballast acl deny USER delete "
+        "--cluster`, and observe again to learn the topics"};
     UseRemark locked_out{"an ACL that was created meanwhile locks this client out"};
     MissingAcls missing;
+    std::set<std::pair<std::int8_t, std::string>> left_open;
     for (const auto& use : uses) {
         const auto acl = acl_for(use);
         if (use.is_denied) {
@@ -135,14 +141,19 @@ MissingAcls find_missing_acls(const std::set<AclUse>& uses, const std::vector<ka
             locked_out.subjects.push_back(describe_use(use));
         } else {
             missing.acls.push_back(*acl);
-            if (!active.contains({use.resource, use.name})) {
-                idle.subjects.push_back(describe_use(use));
-            } else if (use.resource == "CLUSTER" && use.operation == "DELETE") {
+            if (use.resource == "CLUSTER" && use.operation == "DELETE") {
                 deleting.subjects.push_back(describe_use(use));
-            } else {
-                missing.creatable.push_back(*acl);
+            } else if (use.operation.starts_with("DESCRIBE") &&
+                       !active.contains({use.resource, use.name})) {
+                idle.subjects.push_back(describe_use(use));
+                left_open.emplace(acl->resource, acl->name);
             }
         }
+    }
+    if (deleting.subjects.empty()) {
+        std::ranges::copy_if(
+            missing.acls, std::back_inserter(missing.creatable),
+            [&](const kafka::Acl& acl) { return !left_open.contains({acl.resource, acl.name}); });
     }
     missing.denied.resize(std::min(missing.denied.size(), kMostDenied));
     missing.undecided = remarks_of({inexpressible, idle, deleting});

@@ -100,9 +100,12 @@ Json::Value propagation_warnings(TopicClient& client, const std::string& topic, 
 // Kafka 2.8 says "already exists" of a topic that is being deleted too, but no longer lists it. A
 // topic that somebody else has just created appears within a moment.
 bool is_unlisted(TopicClient& client, const std::string& topic) {
-    const auto found = client.read(topic);
-    return !found && found.error().kind == ErrorKind::not_found &&
-           !client.wait_until_known(topic, true, std::chrono::seconds{2});
+    const auto is_missing = [&] {
+        const auto found = client.read(topic);
+        return !found && found.error().kind == ErrorKind::not_found;
+    };
+    return is_missing() && !client.wait_until_known(topic, true, std::chrono::seconds{2}) &&
+           is_missing();
 }
 
 Result<AdminAnswer> get_topic_list(const AdminCluster& cluster, const AdminRequest& request) {

@@ -57,7 +57,8 @@ std::size_t count_skipped(const Moves& moves, const std::vector<MovePlace>& plac
 std::string describe_skipped(const Moves& moves, const std::vector<MovePlace>& places) {
     std::vector<std::string> parts;
     if (const auto count = count_skipped(moves, places, MovePlace::elsewhere); count > 0) {
-        parts.push_back(counted(count, "partition") + " that someone else reassigned");
+        parts.push_back(counted(count, "partition") + " that someone else reassigned" +
+                        (moves.on_disks ? " or whose disk failed" : ""));
     }
     if (const auto count = count_skipped(moves, places, MovePlace::gone); count > 0) {
         parts.push_back(moves.on_disks ? counted(count, "replica") + " that disappeared"

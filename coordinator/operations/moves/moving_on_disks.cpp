@@ -53,6 +53,7 @@ MovePlace place_on_disks(const Whereabouts& replica, std::string_view source,
 struct BrokerDisks {
     Replicas replicas;
     bool is_known = false;  // since its last order
+    bool has_failed_disk = false;
     std::size_t under_way = 0;
     std::vector<DiskMove> waiting;  // by `to` alone
     std::vector<DiskMove> stops;    // that end the copies under way
@@ -62,7 +63,11 @@ std::map<std::int32_t, BrokerDisks> survey_disks(const Moves& moves, MoveState& 
                                                  std::vector<MovePlace>& places, Step& step) {
     std::map<std::int32_t, BrokerDisks> brokers;
     for (const auto& [id, directories] : moving.directories) {
-        brokers[id] = {.replicas = replicas_in(directories.told), .is_known = directories.is_new};
+        brokers[id] = {
+            .replicas = replicas_in(directories.told),
+            .is_known = directories.is_new,
+            .has_failed_disk = std::ranges::any_of(directories.told.directories,
+                                                   [](const auto& one) { return one.error != 0; })};
     }
     step.moved = {};
     NamedPartitions open;
@@ -81,7 +86,10 @@ std::map<std::int32_t, BrokerDisks> survey_disks(const Moves& moves, MoveState& 
         }
         const auto& replica = broker.replicas[{move.topic, move.partition}];
         const auto& target = moves.back ? move.from : move.to;
-        const auto place = place_on_disks(replica, moves.back ? move.to : move.from, target);
+        auto place = place_on_disks(replica, moves.back ? move.to : move.from, target);
+        if (place == MovePlace::gone && broker.has_failed_disk) {  // It may be there.
+            place = MovePlace::elsewhere;
+        }
         places[i] = place;
         if (place == MovePlace::gone || place == MovePlace::elsewhere) {
             continue;

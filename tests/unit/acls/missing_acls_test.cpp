@@ -47,17 +47,22 @@ TEST(FindMissingAcls, GrantsNoWildcardAndNothingThatSomebodyHasClosedMeanwhile) 
                                         HasSubstr("topic opened")));
 }
 
-TEST(FindMissingAcls, LeavesToAPersonWhatWouldCloseAnIdleTopicOrAllowEveryDeletion) {
-    const auto found = find_missing_acls({{"User:a", "DELETE", "CLUSTER", "kafka-cluster"},
-                                          {"User:a", "WRITE", "TOPIC", "busy"},
-                                          {"User:a", "DESCRIBE", "TOPIC", "no,name"},
-                                          {"User:ui", "DESCRIBE", "TOPIC", "busy"},
-                                          {"User:ui", "DESCRIBE", "TOPIC", "idle"}},
-                                         {}, {});
-    EXPECT_EQ(found.acls.size(), 4U);
-    const auto is_on_busy = testing::Field(&kafka::Acl::name, "busy");
-    EXPECT_THAT(found.creatable, ElementsAre(is_on_busy, is_on_busy));
-    EXPECT_THAT(found.undecided, ElementsAre(HasSubstr("TOPIC idle"), HasSubstr("every topic")));
+TEST(FindMissingAcls, LeavesToAPersonWhatWouldLockOutAnIdleClientOrAllowEveryDeletion) {
+    std::set<agent_api::AclUse> uses{
+        {"User:a", "WRITE", "TOPIC", "busy"},      {"User:ui", "DESCRIBE", "TOPIC", "busy"},
+        {"User:a", "DESCRIBE", "TOPIC", "hourly"}, {"User:b", "READ", "TOPIC", "hourly"},
+        {"User:b", "READ", "TOPIC", "read"},       {"User:b", "DESCRIBE", "TOPIC", "read"},
+        {"User:a", "DESCRIBE", "TOPIC", "no,name"}};
+    auto found = find_missing_acls(uses, {}, {});
+    EXPECT_EQ(found.acls.size(), 5U);
+    const auto is_on = [](const char* name) { return testing::Field(&kafka::Acl::name, name); };
+    EXPECT_THAT(found.creatable, ElementsAre(is_on("busy"), is_on("read"), is_on("busy")));
+    EXPECT_THAT(found.undecided, ElementsAre(HasSubstr("User:a DESCRIBE on TOPIC hourly")));
+
+    uses.insert({"User:tool", "DELETE", "CLUSTER", "kafka-cluster"});
+    found = find_missing_acls(uses, {}, {});
+    EXPECT_THAT(found.creatable, IsEmpty());
+    EXPECT_THAT(found.undecided, testing::Contains(HasSubstr("every topic")));
 }
 
 }  // namespace

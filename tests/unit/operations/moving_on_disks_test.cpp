@@ -33,6 +33,7 @@ struct BrokerWithDisks {
     std::vector<Replica> replicas = std::vector<Replica>(kOnEachBroker);
     std::int64_t limit = 0;
     bool is_down = false;
+    std::int16_t disk_error = 0;
 
     void obey(const Order& order) {
         if (const auto* const throttle = std::get_if<BrokerThrottleOrder>(&order)) {
@@ -68,7 +69,8 @@ struct BrokerWithDisks {
                                                 .future = replica.future == path});
                 }
             }
-            use.directories.directories.push_back({.path = path, .topics = {topic}});
+            use.directories.directories.push_back(
+                {.error = disk_error, .path = path, .topics = {topic}});
         }
         return use;
     }
@@ -235,6 +237,15 @@ TEST_F(MovingOnDisks, AreRefusedFromADamagedJournal) {
         row["on_disks"]["t"][0] = line;
         EXPECT_FALSE(read_moves(row)) << line;
     }
+}
+
+TEST_F(MovingOnDisks, AreIncompleteIfTheirDiskFails) {
+    tick(5);
+    brokers[1].replicas.assign(kOnEachBroker, {.present = ""});
+    brokers[1].disk_error = 56;
+    tick(200);
+    EXPECT_EQ(last().code, "INCOMPLETE");
+    EXPECT_THAT(last().message, testing::HasSubstr("whose disk failed"));
 }
 
 TEST_F(MovingOnDisks, CountNothingAsMovedThatWasDeleted) {
