@@ -64,7 +64,8 @@ Result<void> check_credentials(const ClientConfigOptions& options,
         return fail(
             ErrorKind::not_found,
             fmt::format("there is no user {0} with a {1}; `ballast user create {0}` creates "
-                        "it",
+                        "it, but the coordinator itself creates declared users and the generated "
+                        "admin, which can take a minute",
                         name, missing));
     }
     if (needs_password && !options.with_password) {

@@ -105,7 +105,7 @@ def denied_client(cluster):
     observer = cluster.start("acl missing --for 5s")
     while observer.process.poll() is None:
         cannot_write(cluster, stranger, "closed", NO_RIGHT)
-    observer.finish((0, 1))
+    observer.finish(1)
     assert rows(observer.said(), "stranger", "closed")
 
 

@@ -74,6 +74,7 @@ def joining(hosts):
     listed = hosts.ballast("hosts list")
     assert rows(listed, "d", spare.address) and rows(listed, "c", "kafka-2")
     hosts.ballast("hosts remove d")
+    assert not rows(hosts.ballast("hosts list"), spare.address)
     eventually(lambda: "removed or replaced" in (spare.folder / "host-service/service.log").read_text())
 
 

@@ -24,7 +24,7 @@ def status(target, name):
 def cutover(older, single):
     running = start_mirror(older, single, "moved")
     command = f"mirror cutover moved --command-config {older.admin} --quiet-period 5s"
-    eventually(lambda: single.ballast(command), 90)
+    single.until_accepted(command, 90)
     assert single.read("moved", "moved") == numbers(5, 25)
     older.kafka.write(older.admin, "moved", ["late"])
     eventually(lambda: rows(single.ballast("mirror status moved", 1), "MIRROR_LATE_WRITES"))
@@ -48,6 +48,6 @@ def failover(older, single):
 
     eventually(has_stored_positions, 90)
     older.ballast("down")
-    eventually(lambda: single.ballast("mirror failover rescued --yes"), 120)
+    single.until_accepted("mirror failover rescued --yes", 120)
     assert single.read("rescued", "rescued") == numbers(5, 25)
     running.interrupt()

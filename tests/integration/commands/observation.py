@@ -91,7 +91,7 @@ def counted_records(cluster):
     said = cluster.ballast(
         f"metrics check {cluster.file('rules.yml', json.dumps({'rules': rules}))} --node kafka-2"
     )
-    assert rows(said, "planted_records")
+    assert rows(said, "planted_records") and rows(said, "never", "name=NoSuchBean><>Value")
 
 
 @judges("events")

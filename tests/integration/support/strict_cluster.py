@@ -114,6 +114,8 @@ class Running:
                 f"$ {self.line}\n{self.said()[-2500:]}"
                 f"[exit code {self.process.poll()} after {time.monotonic() - self.started:.1f} s]"
             )
+        if self.process.returncode < 0:  # `eventually` must not repeat a command that has crashed.
+            raise RuntimeError(f"{self.line} was ended by signal {-self.process.returncode}")
         expected = code if isinstance(code, tuple) else (code,)
         assert self.process.returncode in expected, f"{self.line} exited with {self.process.returncode}"
         return self.files[1].read_text(errors="replace")
@@ -149,6 +151,16 @@ class Shell:
 
     def ballast(self, command, code=0, text="", **variables):
         return self.start(command, text, **variables).finish(code)
+
+    def until_accepted(self, command, seconds):
+        """Repeats a command for as long as it is refused. Any other failure counts at once."""
+        deadline = time.monotonic() + seconds
+        while True:
+            running = self.start(command)
+            running.finish((0, 4) if time.monotonic() < deadline else 0)
+            if running.process.returncode == 0:
+                return
+            time.sleep(0.3)
 
     def json(self, command, code=0):
         return json.loads(self.ballast(f"{command} -o json", code))
