@@ -17,12 +17,13 @@ using ::testing::HasSubstr;
 class ObservedNode : public testing::Test {
   protected:
     ObservedNode() { start_agent(); }
-    ~ObservedNode() override { disk_.join(); }
+    void TearDown() override { disk_.join(); }
 
     void start_agent() {
-        observer_.emplace(clock_, disk_, folder_.path() / "level",
-                          AuthorizerLevel{.read = [this] { return read_level(); },
-                                          .set = [this](auto to) { return set_level(to); }});
+        observer_.emplace(
+            clock_, disk_, folder_.path() / "level",
+            AuthorizerLevel{.read = [this] { return read_level(); },
+                            .set = [this](const std::string& to) { return set_level(to); }});
     }
 
     // Returns whether the request is in the stored log.
