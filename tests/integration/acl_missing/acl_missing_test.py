@@ -90,10 +90,10 @@ class AclMissing(unittest.TestCase):
         print(f"{sent / (time.monotonic() - began):.0f} requests a second", flush=True)
         self.assertEqual(tool.create("made")[0], 0)
         self.assertEqual(self.levels(), {"DEBUG"})
-        found = {(one["principal"], one["operation"], one["name"]) for one in json.loads(command.interrupt())["acls"]}
+        found = json.loads(command.interrupt())["acls"]
         self.assertEqual(
-            found,
-            {("User:busy", "WRITE", "orders"), ("User:rare", "WRITE", "audit"), ("User:tool", "CREATE", "kafka-cluster")},
+            {f"{one['principal']} {one['operation']} {one['name']}" for one in found},
+            {"User:busy WRITE orders", "User:rare WRITE audit", "User:tool CREATE kafka-cluster"},
         )
         self.assertEqual(self.levels(), {"INFO"})
         self.assertLess(self.cluster.ballast("logs kafka-0").count("Topic:LITERAL:orders"), 10)
@@ -115,7 +115,8 @@ class AclMissing(unittest.TestCase):
 
     def test_3_a_frozen_coordinator_and_a_killed_agent(self):
         command = self.observe()
-        agent = next(one["agent_pid"] for one in self.cluster.json("status")["nodes"] if one["name"] == "kafka-1")
+        nodes = self.cluster.json("status")["nodes"]
+        agent = next(one["agent_pid"] for one in nodes if one["name"] == "kafka-1")
         init = json.loads((self.cluster.folder / "coordinator/run/init.json").read_text())["pid"]
         (coordinator,) = set(processes(self.cluster.folder, "ballast-coordinator")) - {init}
         os.kill(coordinator, signal.SIGSTOP)
@@ -153,7 +154,8 @@ class AclMissing(unittest.TestCase):
         self.cluster.ballast("acl deny tool delete --cluster --yes")
         command = self.observe()
         tool.delete("second-scratch")
-        self.assertEqual([one["name"] for one in json.loads(command.interrupt(1))["acls"]], ["second-scratch"])
+        found = json.loads(command.interrupt(1))["acls"]
+        self.assertEqual([one["name"] for one in found], ["second-scratch"])
 
 
 if __name__ == "__main__":
