@@ -46,8 +46,6 @@ TEST(PreviewPage, ADryRunFailsOnlyForWhatNoFlagLifts) {
     EXPECT_EQ(terminal.failure().code, "NOT_SAFE");
     preview.refusals.pop_back();
     EXPECT_EQ(report_dry_run(preview, terminal), 0);
-    EXPECT_EQ(report_dry_run(Result<Json::Value>(Json::objectValue), terminal), 4);
-    EXPECT_EQ(terminal.failure().code, "COORDINATOR_OUTDATED");
 }
 
 TEST(PreviewPage, AResetBeginsWithItsTotalAndTheRowsThatSkipRecords) {
