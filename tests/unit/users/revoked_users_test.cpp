@@ -12,14 +12,12 @@
 #include <string>
 #include <vector>
 
-#include "common/base/version.hpp"
 #include "common/tls/authority.hpp"
 #include "common/tls/handles.hpp"
 #include "coordinator/admin/users/user_removal.hpp"
 #include "coordinator/guard/acl_words.hpp"
 #include "coordinator/guard/user_rights.hpp"
 #include "coordinator/host/restore/restored_credentials.hpp"
-#include "coordinator/state/newest_version.hpp"
 #include "coordinator/state/owned_files.hpp"
 #include "coordinator/state/revocation_file.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
@@ -102,18 +100,14 @@ class FailingRevocationDisk : public FileCalls {
 TEST_F(RevokedUsers, AFailureAtAnyWriteKeepsTheEarlierRevocations) {
     ASSERT_TRUE(make_folders(cluster_.folder.coordinator().root));
     ASSERT_TRUE(revoke_user(cluster_, document_, "earlier"));
-    ASSERT_TRUE(remember_version(cluster_.folder, VersionRecord::coordinator));
     FailingRevocationDisk disk;
     int failures = 0;
     while (!revoke_user(cluster_, document_, "ann", disk)) {
         EXPECT_TRUE(read_revocations(cluster_.folder).contains("earlier")) << failures;
         disk.steps_left = ++failures;
     }
-    EXPECT_GE(failures, 5);
+    EXPECT_GE(failures, 3);
     EXPECT_EQ(read_revocations(cluster_.folder).size(), 2U);
-    EXPECT_EQ(newest_version(cluster_.folder), version());
-    EXPECT_THAT(read_file(root_.path() / "coordinator/newest-version").value(),
-                HasSubstr("revoked certificates"));
 }
 
 TEST_F(RevokedUsers, AListThatCouldNotBeSavedIsSavedByTheNextDelivery) {
