@@ -100,8 +100,9 @@ Coordinator::Coordinator(Inputs inputs)
       access_(&tokens_, clock_, access_options(in_, disk_)),
       events_([this] { return view(); },
               [this](Moment moment) {
-                  return newest_operation_answer(operations_.book(), operations_.last_step(),
-                                                 moment);
+                  const auto newest =
+                      newest_operation_answer(operations_.book(), operations_.last_step(), moment);
+                  return newest ? api::write(*newest) : Json::Value();
               },
               clock_, {},
               [this] {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/agent_api/at_once.hpp"
+#include "common/base/collect.hpp"
 #include "common/base/json.hpp"
 #include "common/document/pools.hpp"
 #include "coordinator/coordinator.hpp"
@@ -15,18 +16,12 @@ namespace net = boost::asio;
 
 namespace {
 
-Json::Value chart_scale_request(Role role, int count, std::int64_t throttle,
-                                const OperationRequest& request) {
-    Json::Value body;
-    if (request.work.options.allow_unavailable) {
-        body["allow_unavailable"] = true;
-    }
-    body["role"] = std::string(to_string(role));
-    body["replicas"] = count;
-    if (throttle > 0) {
-        body["throttle"] = Json::Int64{throttle};
-    }
-    return body;
+api::ScaleRequest chart_scale_request(Role role, int count, std::int64_t throttle,
+                                      const OperationRequest& request) {
+    return {.role = std::string(to_string(role)),
+            .replicas = count,
+            .throttle = throttle > 0 ? Json::Value(throttle) : Json::Value("auto"),
+            .allow_unavailable = request.consent.unavailable};
 }
 
 }  // namespace
@@ -54,25 +49,23 @@ net::awaitable<Result<Operation>> Coordinator::scale_for_chart(Role role, int co
                                                                OperationRequest request) {
     const auto body = chart_scale_request(role, count, in_.chart_throttle, request);
     request.work = {.kind = OperationKind::scale};
-    return begin_for_chart(std::move(request), to_json(body));
+    return begin_for_chart(std::move(request), to_json(api::write(body)));
 }
 
 net::awaitable<Result<Operation>> Coordinator::scale_pools_for_chart(const document::Kafka& wanted,
                                                                      OperationRequest request) {
     auto body = chart_scale_request(Role::kafka, broker_count(wanted), in_.chart_throttle, request);
-    body["pools"] = to_json_value(wanted.pools);
+    body.pools = to_vector(to_json_value(wanted.pools));
     request.work = {.kind = OperationKind::scale};
-    return begin_for_chart(std::move(request), to_json(body));
+    return begin_for_chart(std::move(request), to_json(api::write(body)));
 }
 
 net::awaitable<Result<Operation>> Coordinator::restore_vote(std::string node, std::string key) {
-    Json::Value body;
-    body["node"] = node;
     co_return co_await begin_unasked({.work = {.kind = OperationKind::replace_node},
                                       .reason = node + " came back on an empty volume",
                                       .by = "coordinator",
                                       .key = std::move(key)},
-                                     to_json(body));
+                                     to_json(api::write(api::ReplaceNodeRequest{.node = node})));
 }
 
 net::awaitable<void> Coordinator::cancel_for_chart(std::string operation) {

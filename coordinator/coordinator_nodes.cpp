@@ -85,6 +85,7 @@ boost::asio::awaitable<Result<void>> Coordinator::administer(boost::asio::thread
         if (operation.work.kind == OperationKind::maintenance && !is_over(operation.state)) {
             cluster.maintenances[operation.staged->goal.host] = operation.id;
         }
+        cluster.holds_topics = cluster.holds_topics || holds_new_topics(operation);
     }
     for (const auto& node : in_.identity.nodes) {
         cluster.nodes.push_back({.cluster = cluster.name,

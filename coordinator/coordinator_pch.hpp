@@ -4,6 +4,7 @@
 #include "common/net/io_pch.hpp"
 #include "coordinator/admin/admin_route.hpp"
 #include "coordinator/admin/asked_brokers.hpp"
+#include "coordinator/contract/messages.hpp"
 #include "coordinator/model/cluster_view.hpp"
 #include "coordinator/operations/operation.hpp"
 #include "coordinator/plan/changes/document_change.hpp"

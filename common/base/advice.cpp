@@ -6,18 +6,15 @@
 #include <array>
 #include <utility>
 
+#include "common/base/risk.hpp"
 #include "common/base/text.hpp"
 
 namespace ballast {
 namespace {
 
-// Every other flag has the name of its member.
+// The other members that have no flag of the same name. risk.hpp has those of the risks.
 constexpr auto kOtherFlags = std::to_array<std::pair<std::string_view, std::string_view>>(
-    {{"accept_effects", "--allow-less-security"},
-     {"accept_fewer_replicas", "--yes"},
-     {"accept_irreversible", "--yes"},
-     {"accept_less_security", "--allow-less-security"},
-     {"accept_loss", "--yes"},
+    {{"accept_fewer_replicas", "--yes"},
      {"accept_metadata_changes", "--yes"},
      {"topics", "--topic"}});
 
@@ -53,6 +50,9 @@ std::string advised_member(const Error& error) {
 }
 
 std::string flag_for(std::string_view member) {
+    if (const auto risk = risk_of_member(member); risk != Risk::none) {
+        return fmt::format("--{}", row_of(risk).flag);
+    }
     for (const auto& [name, flag] : kOtherFlags) {
         if (name == member) {
             return std::string(flag);

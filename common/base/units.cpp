@@ -100,7 +100,8 @@ std::string format_size(std::int64_t bytes) {
 }
 
 std::string rounded_size(std::int64_t bytes) {
-    return bytes < kMebi ? fmt::format("{} KiB", bytes / kKibi)
+    return bytes > 0 && bytes < kKibi ? fmt::format("{} B", bytes)
+           : bytes < kMebi            ? fmt::format("{} KiB", bytes / kKibi)
            : bytes < 1024 * kMebi
                ? fmt::format("{} MiB", bytes / kMebi)
                : fmt::format("{:.1f} GiB", static_cast<double>(bytes) / (1024.0 * kMebi));

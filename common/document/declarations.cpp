@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include <tuple>
 #include "common/base/alphanumeric.hpp"
 #include "common/base/parse_number.hpp"
 #include "common/base/text.hpp"
@@ -26,49 +27,57 @@ class FlowMap {
     FlowMap& flag(std::string_view key, bool value) { return value ? add(key, "true") : *this; }
     FlowMap& texts(std::string_view key, std::vector<std::string> values) {
         std::ranges::transform(values, values.begin(), yaml::quote);
-        return list(key, values);
+        return values.empty() ? *this : add(key, "[" + join(values, ", ") + "]");
     }
     FlowMap& list(std::string_view key, const std::vector<std::string>& items) {
-        return items.empty() ? *this : add(key, "[" + join(items, ", ") + "]");
+        for (const auto& item : items) {
+            leaves[fmt::format("{} {}", key, item)] = "declared";
+        }
+        return items.empty() ? *this : append(key, "[" + join(items, ", ") + "]");
     }
     FlowMap& map(std::string_view key, const TextMap& values) {
         FlowMap inner;
         for (const auto& [name, value] : values) {
-            inner.add(yaml::quote(name), yaml::quote(value));
+            inner.append(yaml::quote(name), yaml::quote(value));
+            leaves[fmt::format("{}.{}", key, name)] = value;
         }
-        return values.empty() ? *this : add(key, inner.str());
+        return values.empty() ? *this : append(key, inner.str());
     }
     std::string str() const { return "{" + join(members_, ", ") + "}"; }
+
+    TextMap leaves;  // Each value has its path, such as config.retention.ms.
 
   private:
     std::vector<std::string> members_;
 
     FlowMap& add(std::string_view key, std::string_view value) {
+        leaves[std::string(key)] = value;
+        return append(key, value);
+    }
+    FlowMap& append(std::string_view key, std::string_view value) {
         members_.push_back(fmt::format("{}: {}", key, value));
         return *this;
     }
 };
 
-std::string entry_text(const DeclaredTopic& topic) {
+FlowMap entry_of(const DeclaredTopic& topic) {
     return FlowMap()
         .text("name", topic.name)
         .number("partitions", topic.partitions)
         .number("replicas", topic.replicas)
         .map("config", topic.config)
         .map("confirm", topic.confirm)
-        .flag("delete", topic.is_deleted)
-        .str();
+        .flag("delete", topic.is_deleted);
 }
 
-std::string entry_text(const DeclaredGroup& group) {
+FlowMap entry_of(const DeclaredGroup& group) {
     return FlowMap()
         .text("name", group.name)
         .map("config", group.config)
-        .map("confirm", group.confirm)
-        .str();
+        .map("confirm", group.confirm);
 }
 
-std::string entry_text(const DeclaredAcl& acl) {
+FlowMap entry_of(const DeclaredAcl& acl) {
     return FlowMap()
         .text("user", acl.user)
         .texts("operations", acl.operations)
@@ -79,22 +88,21 @@ std::string entry_text(const DeclaredAcl& acl) {
         .flag("prefix", acl.prefix)
         .text("host", acl.host)
         .flag("deny", acl.deny)
-        .flag("delete", acl.is_deleted)
-        .str();
+        .flag("delete", acl.is_deleted);
 }
 
 FlowMap quota_entity(const DeclaredQuota& quota) {
     return FlowMap().text("user", quota.user).text("client", quota.client).text("ip", quota.ip);
 }
 
-std::string entry_text(const DeclaredQuota& quota) {
-    return quota_entity(quota).map("limits", quota.limits).flag("delete", quota.is_deleted).str();
+FlowMap entry_of(const DeclaredQuota& quota) {
+    return quota_entity(quota).map("limits", quota.limits).flag("delete", quota.is_deleted);
 }
 
-std::string entry_text(const DeclaredUser& user) {
+FlowMap entry_of(const DeclaredUser& user) {
     std::vector<std::string> acls;
     for (const auto& acl : user.acls) {
-        acls.push_back(entry_text(acl));
+        acls.push_back(entry_of(acl).str());
     }
     return FlowMap()
         .text("name", user.name)
@@ -104,40 +112,74 @@ std::string entry_text(const DeclaredUser& user) {
         .list("acls", acls)
         .map("quotas", user.quotas)
         .map("confirm", user.confirm)
-        .flag("delete", user.is_deleted)
-        .str();
+        .flag("delete", user.is_deleted);
 }
 
 template <class Entry>
 std::string section_text(std::string_view key, const std::vector<Entry>& entries) {
     auto out = entries.empty() ? std::string() : fmt::format("{}:\n", key);
     for (const auto& entry : entries) {
-        out += fmt::format("  - {}\n", entry_text(entry));
+        out += fmt::format("  - {}\n", entry_of(entry).str());
     }
     return out;
 }
 
-// The text of each entry, by its key and by what tells it from others with that key.
-std::map<std::pair<std::string, std::string>, std::string> entries_by_identity(
+// Each entry, by its key and by what tells it from others with that key.
+std::map<std::pair<std::string, std::string>, FlowMap> entries_by_identity(
     const Declarations& declared) {
-    std::map<std::pair<std::string, std::string>, std::string> entries;
+    std::map<std::pair<std::string, std::string>, FlowMap> entries;
     for (const auto& topic : declared.topics) {
-        entries[{"topics." + topic.name, ""}] = entry_text(topic);
+        entries[{"topics." + topic.name, ""}] = entry_of(topic);
     }
     for (const auto& user : declared.users) {
-        entries[{"users." + user.name, ""}] = entry_text(user);
+        entries[{"users." + user.name, ""}] = entry_of(user);
     }
     for (const auto& acl : declared.acls) {
-        entries[{"acls", entry_text(acl)}] = entry_text(acl);
+        entries[{"acls", entry_of(acl).str()}] = entry_of(acl);
     }
     for (const auto& quota : declared.quotas) {
-        entries[{"quotas", quota_entity(quota).str()}] = entry_text(quota);
+        entries[{"quotas", quota_entity(quota).str()}] = entry_of(quota);
     }
     for (const auto& group : declared.groups) {
-        entries[{"groups." + group.name, ""}] = entry_text(group);
+        entries[{"groups." + group.name, ""}] = entry_of(group);
     }
-    entries[{"confirmAccess", ""}] = join(declared.confirm_access, ", ");
     return entries;
+}
+
+// An entry that is added or removed is shown whole, but its ACLs only by their number.
+std::string describe_change(const std::string& key, const FlowMap& before, const FlowMap& after) {
+    std::vector<std::string> parts;
+    if (before.leaves.empty() || after.leaves.empty()) {
+        auto leaves = (after.leaves.empty() ? before : after).leaves;
+        const auto acls =
+            std::erase_if(leaves, [](const auto& one) { return one.first.starts_with("acls "); });
+        leaves.erase("name");
+        for (const auto& [path, value] : leaves) {
+            parts.push_back(fmt::format("{}: {}", path, value));
+        }
+        if (acls > 0) {
+            parts.push_back(fmt::format("{} in acls", acls));
+        }
+        const auto entry = parts.empty() ? "declared" : "{" + join(parts, ", ") + "}";
+        return before.leaves.empty()
+                   ? fmt::format("{}: (not declared) -> {}", key, entry)
+                   : fmt::format("{}: {} -> (not declared{})", key, entry,
+                                 key.contains('.') ? "; it is kept in Kafka" : "");
+    }
+    auto all = before.leaves;
+    all.insert(after.leaves.begin(), after.leaves.end());
+    for (const auto& leaf : all) {
+        const auto value_in = [&](const FlowMap& entry) {
+            return entry.leaves.contains(leaf.first) ? entry.leaves.at(leaf.first)
+                                                     : "(not declared)";
+        };
+        if (value_in(before) != value_in(after)) {
+            parts.push_back(
+                fmt::format("{}: {} -> {}", leaf.first, value_in(before), value_in(after)));
+        }
+    }
+    return fmt::format("{}: {}", key,
+                       parts.empty() ? "another order of its ACLs" : join(parts, "; "));
 }
 
 // One code is written as a string, because the stored digests are those of this text.
@@ -171,10 +213,25 @@ std::vector<DeclarationChange> declaration_changes(const Declarations& from,
     auto all = before;
     all.insert(after.begin(), after.end());
     std::vector<DeclarationChange> changes;
-    for (const auto& [identity, text] : all) {
-        if (before[identity] != after[identity]) {
-            changes.push_back({identity.first, before[identity], after[identity]});
+    const auto text_of = [](const FlowMap& entry) {
+        return entry.leaves.empty() ? "" : entry.str();
+    };
+    for (const auto& entry : all) {
+        const auto& [key, name] = entry.first;
+        const auto& [one, other] = std::tie(before[entry.first], after[entry.first]);
+        if (text_of(one) != text_of(other)) {
+            const bool keeps_quota =
+                key == "quotas" && !one.leaves.empty() && !other.leaves.empty();
+            changes.push_back({key, text_of(one), text_of(other),
+                               describe_change(keeps_quota ? key + " " + name : key, one, other)});
         }
+    }
+    if (const auto one = join(from.confirm_access, ", "), other = join(to.confirm_access, ", ");
+        one != other) {
+        changes.push_back(
+            {"confirmAccess", one, other,
+             fmt::format("confirmAccess: {} -> {}", one.empty() ? "(not declared)" : one,
+                         other.empty() ? "(not declared)" : other)});
     }
     return changes;
 }

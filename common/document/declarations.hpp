@@ -108,6 +108,7 @@ struct DeclarationChange {
     std::string key;  // "topics.orders"
     std::string before;
     std::string after;
+    std::string what = {};  // It names the members that change, for people.
 };
 std::vector<DeclarationChange> declaration_changes(const Declarations& from,
                                                    const Declarations& to);

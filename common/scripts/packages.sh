@@ -4,9 +4,9 @@
 LIBRARY_PACKAGES=(libboost1.81-dev libboost-filesystem1.81-dev libjsoncpp-dev libyaml-cpp-dev libssl-dev
   prometheus-cpp-dev librdkafka-dev libsqlite3-dev zlib1g-dev libarchive-dev libfmt-dev libcli11-dev libgtest-dev libgmock-dev
   librapidcheck-dev libkrb5-dev libsnappy-dev)
-BUILD_PACKAGES=(clang-19 lld-19 llvm-19 cmake ninja-build ccache pkg-config "${LIBRARY_PACKAGES[@]}" esbuild)
+BUILD_PACKAGES=(clang-19 lld-19 llvm-19 cmake ninja-build ccache pkg-config "${LIBRARY_PACKAGES[@]}" esbuild python3)
 # Every run of the tests needs these. tests/suite/needs.sh has what only some tests need.
-TEST_PACKAGES=(python3 git curl iproute2)
+TEST_PACKAGES=(git curl iproute2)
 
 as_root() {
   if [ "$(id -u)" -eq 0 ]; then

@@ -32,7 +32,8 @@ struct AdminCluster {
     std::function<Result<std::string>()> applied_declarations = {};
     std::function<Result<void>(const std::string&)> keep_applied_declarations = {};
     std::string active_operation =
-        {};  // Its ID when the call began. Only the coordinator knows it.
+        {};                     // Its ID when the call began. Only the coordinator knows it.
+    bool holds_topics = false;  // As in PassOptions.
     // By topic, where that operation has Kafka list the old and the new replicas together.
     std::map<std::string, std::int32_t> planned_factors = {};
     std::map<std::string, std::string> maintenances = {};  // The unfinished ones' IDs, by host.

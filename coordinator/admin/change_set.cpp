@@ -97,8 +97,8 @@ Result<guard::Effects> make_changes(KafkaAdmin& kafka, Overrides overrides, Chan
         return Result<void>();
     }));
     // A preview fails only for what its caller could never accept.
-    const guard::Consent most{
-        .loss = true, .less_security = true, .is_session = consent.is_session};
+    auto most = guard::Consent::to_everything();
+    most.is_session = consent.is_session;
     TRY_VOID(guard::check_consent(effects, is_preview ? most : consent));
     TopicNames names;
     for (const auto& topic : changes.new_topics) {

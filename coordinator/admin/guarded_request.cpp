@@ -9,12 +9,10 @@
 namespace ballast {
 
 Result<guard::Consent> consent_of(const AdminRequest& request) {
-    const JsonView body(request.body);
-    TRY(const bool accepts_loss, body.boolean_or("accept_loss", false));
-    TRY(const auto effects, body.strings("accept_effects"));
-    return guard::Consent{.loss = accepts_loss,
-                          .effects = {effects.begin(), effects.end()},
-                          .is_session = request.http.peer.is_session};
+    TRY(auto consent, guard::read_consent(request.body));
+    consent.irreversible = consent.irreversible || consent.loss;  // These routes document that.
+    consent.is_session = request.http.peer.is_session;
+    return consent;
 }
 
 void add_own_consent(guard::Consent& consent, const guard::Effects& effects) {
@@ -34,26 +32,14 @@ Result<guard::Effects> make_requested_changes(const AdminCluster& cluster, Kafka
         changes, consent, is_preview);
 }
 
-void add_effects(Json::Value& body, const guard::Effects& effects) {
-    for (const auto* const list : {"effects", "warnings"}) {
-        if (!body.isMember(list)) {
-            body[list] = Json::arrayValue;
-        }
-    }
-    std::set<std::string_view> messages;  // Several ACLs can have the same effect.
+api::Names losses_in(const guard::Effects& effects) {
+    api::Names losses;
     for (const auto& effect : effects) {
-        auto& entry = body["effects"].append(Json::objectValue);
-        entry["id"] = effect.id();
-        entry["kind"] = std::string(to_string(effect.kind));
-        entry["object"] = effect.object;
-        entry["key"] = effect.key;
-        entry["message"] = effect.message;
-        entry["needs_consent"] = effect.needs_consent();
-        if (effect.kind != guard::EffectKind::loses_records &&
-            messages.insert(effect.message).second) {
-            body["warnings"].append(effect.message);
+        if (effect.kind == guard::EffectKind::loses_records) {
+            losses.push_back(effect.key + ": " + effect.message);
         }
     }
+    return losses;
 }
 
 }  // namespace ballast

@@ -3,10 +3,11 @@
 
 #include "coordinator/admin/admin_route.hpp"
 #include "coordinator/admin/change_set.hpp"
+#include "coordinator/preview/preview.hpp"
 
 namespace ballast {
 
-// What the members `accept_loss` and `accept_effects` accept. Errors: invalid.
+// What the members of the request accept. Errors: invalid.
 Result<guard::Consent> consent_of(const AdminRequest& request);
 // Only for a request that names its user, which is itself the consent to their effects.
 void add_own_consent(guard::Consent& consent, const guard::Effects& effects);
@@ -16,7 +17,7 @@ Result<guard::Effects> make_requested_changes(const AdminCluster& cluster, Kafka
                                               const AdminRequest& request, const ChangeSet& changes,
                                               bool is_preview);
 
-// Appends to the member `effects`, and the messages of those that lose no records to `warnings`.
-void add_effects(Json::Value& body, const guard::Effects& effects);
+// The member `losses` of an alteration.
+api::Names losses_in(const guard::Effects& effects);
 
 }  // namespace ballast

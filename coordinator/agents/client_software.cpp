@@ -41,6 +41,21 @@ boost::asio::awaitable<Result<std::vector<ConnectedClient>>> read_connected_clie
     co_return clients;
 }
 
+boost::asio::awaitable<Result<std::set<std::string>>> read_listeners_with_logins(
+    agent_api::Agent& agent, std::chrono::milliseconds limit) {
+    constexpr const char* kLogins = "successful-authentication-total";
+    std::set<std::string> listeners;
+    const auto add = [&](const VisitedBean& bean) {
+        if (bean.number(kLogins) > 0) {
+            listeners.emplace(bean.property("listener"));
+        }
+    };
+    CO_TRY_VOID(co_await visit_beans(
+        agent, "kafka.server:type=socket-server-metrics,listener=*,networkProcessor=*", {kLogins},
+        limit, add));
+    co_return listeners;
+}
+
 boost::asio::awaitable<Result<std::vector<DeprecatedRequest>>> read_deprecated_requests(
     agent_api::Agent& agent, std::chrono::milliseconds limit) {
     std::vector<DeprecatedRequest> requests;

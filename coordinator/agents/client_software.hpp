@@ -5,6 +5,7 @@
 #include <chrono>
 #include <vector>
 
+#include <set>
 #include "common/agent_api/agent.hpp"
 #include "coordinator/model/client_software.hpp"
 
@@ -12,6 +13,10 @@ namespace ballast::coordinator {
 
 // One entry for each listener, library and network thread that has an open connection.
 boost::asio::awaitable<Result<std::vector<ConnectedClient>>> read_connected_clients(
+    agent_api::Agent& agent, std::chrono::milliseconds limit);
+
+// The listeners, in upper case, to which a client has logged in since the broker started.
+boost::asio::awaitable<Result<std::set<std::string>>> read_listeners_with_logins(
     agent_api::Agent& agent, std::chrono::milliseconds limit);
 
 // One request is recent for about 10 minutes, and a thousand per second for about 20. Brokers

@@ -1,6 +1,6 @@
 include(${PROJECT_SOURCE_DIR}/common/cmake/Embed.cmake)
 ballast_library(coordinator_answers SOURCES health_answer.cpp json_parts.cpp plan_answers.cpp
-  DEPS ballast_coordinator_operations)
+  DEPS ballast_coordinator_contract ballast_coordinator_operations)
 ballast_library(coordinator_api IO
   SOURCES access.cpp admin_rows.cpp api_metrics.cpp cluster_answer.cpp document_routes.cpp events.cpp
     nodes_answer.cpp openapi.cpp operation_answers.cpp

@@ -4,10 +4,16 @@
 #include <utility>
 
 #include "coordinator/api/routes.hpp"
+#include "coordinator/contract/messages.hpp"
 
 namespace ballast::coordinator {
 
 using RowHandler = boost::asio::awaitable<http::Response> (*)(ApiParts&, http::Request);
+
+template <class Message>
+http::Response message_response(const Message& message, int status = 200) {
+    return http::json_response(api::write(message), status);
+}
 
 // For operators.
 inline ApiOperation api_row(ApiParts& parts, const char* method, const char* pattern,

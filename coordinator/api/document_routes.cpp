@@ -6,28 +6,24 @@
 #include <set>
 #include <utility>
 
+#include <tuple>
 #include "common/base/json.hpp"
-#include "common/base/json_array.hpp"
 #include "common/base/text.hpp"
 #include "common/document/members.hpp"
 #include "common/document/protocol_version.hpp"
 #include "common/document/secrets.hpp"
 #include "common/http/envelope.hpp"
+#include "coordinator/admin/declared/declared_state.hpp"
 #include "coordinator/agents/setting_rules.hpp"
+#include "coordinator/api/answers.hpp"
 #include "coordinator/api/api_row.hpp"
-#include "coordinator/api/json_parts.hpp"
 #include "coordinator/api/operation_requests.hpp"
 #include "coordinator/api/operation_routes.hpp"
-#include "coordinator/api/preview_routes.hpp"
 #include "coordinator/api/revision_routes.hpp"
 #include "coordinator/api/route_guards.hpp"
 #include "coordinator/api/staged_routes.hpp"
-#include "coordinator/operations/restarts/next_document.hpp"
-#include "coordinator/plan/changes/change_gate.hpp"
 #include "coordinator/plan/changes/document_change.hpp"
 #include "coordinator/plan/changes/document_steps.hpp"
-#include "coordinator/plan/changes/upgrade_notes.hpp"
-#include "coordinator/plan/health/failing_nodes.hpp"
 #include "coordinator/plan/health/stray_rules.hpp"
 #include "coordinator/preview/plan_previews.hpp"
 #include "coordinator/reconcile/gate/cluster_review.hpp"
@@ -40,74 +36,23 @@ namespace ballast::coordinator {
 namespace {
 
 namespace net = boost::asio;
-using document::Document;
 using http::Request;
 using http::Response;
 
-// One value of a change: null if the key is not set. Where the text of the change hides both values
-// because one is a secret, this does too.
-Json::Value changed_value(const std::string& value, const std::string& other) {
-    if (value == "(default)" || value == "(none)" || value == "(no ACLs)") {
-        return {};
-    }
-    return value == other || other == document::kSecretShown ? std::string(document::kSecretShown)
-                                                             : value;
+// A file has a configuration and declarations, each up to the limit of its own route.
+constexpr std::size_t kLargestFile = std::size_t{4} << 20U;
+
+template <class Message>
+Result<Message> read_file_body(const Request& request) {
+    TRY(const auto root, parse_json(request.body, {.bytes = kLargestFile}));
+    TRY_VOID(read_against(root));
+    return api::read_request<Message>(root);
 }
 
-// A change of dynamic settings starts only the nodes that keep failing.
-std::vector<std::string> restarted_nodes(const DocumentChange& change,
-                                         const std::vector<DocumentStep>& steps,
-                                         const ClusterView& view) {
-    std::set<std::string> affected(change.nodes.begin(), change.nodes.end());
-    if (steps.size() > 1) {
-        for (const auto& step : steps) {
-            affected.insert(step.nodes.begin(), step.nodes.end());
-        }
-    }
-    std::vector<std::string> names;
-    for (const auto& node : view.nodes) {
-        if (change.refused.empty() && affected.contains(node.name) &&
-            (!change.restarts_nothing() || is_failing(view, node))) {
-            names.push_back(node.name);
-        }
-    }
-    return names;
-}
-
-Json::Value change_answer(const DocumentChange& change, const Document& from, const Document& to,
-                          const std::vector<DocumentStep>& steps, const ClusterView& view) {
-    Json::Value out;
-    out["against"] = document::revision(from);
-    out["revision"] = document::revision(to);
-    out["changes"] = Json::Value(Json::arrayValue);
-    for (const auto& difference : change.differences) {
-        Json::Value entry;
-        entry["what"] = difference.what;
-        entry["key"] = difference.parts.key;
-        entry["old"] = changed_value(difference.parts.before, difference.parts.after);
-        entry["new"] = changed_value(difference.parts.after, difference.parts.before);
-        entry["restarts"] = difference.restarts;
-        if (difference.restarts == "kafka" && to.controllers.replicas > 0 &&
-            is_for_controllers(difference.parts.key)) {
-            entry["restarts_controllers"] = true;
-        }
-        entry["may_lose_records"] = difference.may_lose;
-        entry["less_secure"] = difference.less_secure;
-        entry["cuts_off"] = text_array(difference.cuts_off);
-        out["changes"].append(entry);
-    }
-    out["nodes"] = text_array(change.nodes);
-    out["restarted_nodes"] = text_array(restarted_nodes(change, steps, view));
-    for (const auto& note : upgrade_notes(from, to)) {
-        out["notes"].append(note);
-    }
-    if (steps.size() > 1) {
-        for (const auto& step : steps) {
-            out["steps"].append(step.what);
-        }
-    }
-    out["refused"] = json_array(change.refused, &Blocker::message);
-    return out;
+net::awaitable<api::Maybe<std::int64_t>> current_revision(ApiParts& parts) {
+    const auto revisions = parts.revisions ? co_await parts.revisions() : std::vector<Revision>();
+    co_return revisions && !revisions->empty() ? api::Maybe<std::int64_t>(revisions->back().number)
+                                               : std::nullopt;
 }
 
 net::awaitable<Response> get_document(ApiParts& parts, Request request) {
@@ -115,138 +60,191 @@ net::awaitable<Response> get_document(ApiParts& parts, Request request) {
     if (!present) {
         co_return http::error_response(present.error());
     }
-    Json::Value out;
-    out["revision"] = document::revision(*present);
-    out["text"] = document::to_yaml(*present);
-    if (const auto may = check_may_read(parts.access, request, out["text"].asString()); !may) {
+    api::ClusterDocument answer{.revision = document::revision(*present),
+                                .text = document::to_yaml(*present)};
+    if (const auto may = check_may_read(parts.access, request, answer.text); !may) {
         co_return http::error_response(may.error());
     }
-    if (parts.revisions) {
-        if (const auto revisions = co_await parts.revisions()) {
-            out["number"] = revisions->back().number;
-        }
-    }
-    co_return http::json_response(out);
+    answer.number = co_await current_revision(parts);
+    co_return message_response(answer);
 }
 
-void append_lines(Json::Value& answer, const char* member, const std::vector<std::string>& lines) {
-    for (const auto& line : lines) {
-        answer[member].append(line);
-    }
-}
-
-struct DiffRequest {
-    std::string text;
-    int against = 0;
-    bool accepts_scale = false;
-};
-
-Result<DiffRequest> read_diff_request(const std::string& body) {
-    TRY(const auto root, parse_json(body));
-    const JsonView view(root);
-    TRY_VOID(view.only({"document", "against", "accept_scale"}));
-    DiffRequest request;
-    TRY(request.text, view.string("document"));
-    TRY(request.against, read_against(root));
-    TRY(request.accepts_scale, view.boolean_or("accept_scale", false));
-    return request;
-}
-
+template <bool IsFile>
 net::awaitable<Response> post_diff(ApiParts& parts, Request request) {
-    const auto asked = read_diff_request(request.body);
-    if (!asked) {
-        co_return http::error_response(asked.error());
+    const auto body = read_file_body<api::DiffRequest>(request);
+    if (!body) {
+        co_return http::error_response(body.error());
     }
-    auto wanted = asked_by(request.peer, {.kind = OperationKind::apply});
-    wanted.work.document.text = asked->text;
-    wanted.work.document.against = asked->against;
-    wanted.accepts_scale = asked->accepts_scale;
-    co_return co_await diff_response(parts, std::move(wanted), Asker::person);
+    Gated<FileParts> file =
+        FileParts{.request = asked_by(request.peer, {.kind = OperationKind::apply})};
+    file->request.work.document = {.text = body->document,
+                                   .against = static_cast<int>(*body->against)};
+    file->request.accepts_scale = *body->accept_scale;
+    if (IsFile) {
+        file = co_await split_file(parts, file->request, *body->against_declarations);
+    }
+    co_return file ? co_await diff_response(parts, *std::move(file), Asker::person, *body->validate)
+                   : refusal_response(file.error());
 }
 
-net::awaitable<void> add_scaling(ApiParts& parts, bool is_session, Role role, int replicas,
-                                 Preview& preview) {
-    const OperationRequest wanted{.work = {.kind = OperationKind::scale}, .is_session = is_session};
-    auto plan = co_await staged_plan_answer(parts, wanted, scale_body(role, replicas));
-    if (plan && std::as_const(*plan)["refusal"]["code"] == "NOT_SAFE") {
-        // review_as_scale() has found that the request passes if it accepts the downtime.
-        (*plan)["preview"]["refusals"][0]["option"] = "allow_unavailable";
+net::awaitable<Gated<api::FileResult>> apply_requested_file(ApiParts& parts,
+                                                            const Request& request) {
+    const auto read = [&]() -> Result<std::pair<OperationRequest, std::string>> {
+        TRY(const auto body, read_file_body<api::FileRequest>(request));
+        TRY(auto wanted, read_file_request(api::write(body)));
+        TRY_VOID(take_caller(request, wanted));
+        wanted.work.document = {.text = body.document, .against = static_cast<int>(*body.against)};
+        wanted.supersede = *body.supersede;
+        return std::pair(std::move(wanted), *body.against_declarations);
+    }();
+    if (!read) {
+        co_return refused(read.error());
     }
-    if (!plan) {
-        preview.refuse(plan.error());
-        co_return;
+    CO_TRY(const auto applied, co_await apply_file(parts, read->first, read->second));
+    api::FileResult result{.declarations = applied.declarations};
+    if (applied.operation) {
+        const auto& book = parts.operations.book();
+        const auto* const latest = book.find(applied.operation->id);
+        result.operation = answer_with_children(
+            book, latest == nullptr ? *applied.operation : *latest, parts.operations.last_step(),
+            {parts.clock.steady(), parts.clock.wall()});
     }
-    const auto scaling = preview_from_json((*plan)["preview"]);
-    preview.object = scaling.object;
-    preview.append(scaling);
-    if (!(*plan)["goal"]["leaving"].empty()) {
-        preview.require_confirmation("This change removes nodes from the cluster.");
+    co_return result;
+}
+
+net::awaitable<Response> post_file(ApiParts& parts, Request request) {
+    const auto result = co_await apply_requested_file(parts, request);
+    co_return result ? message_response(*result) : refusal_response(result.error());
+}
+
+net::awaitable<Response> post_reset_plan(ApiParts& parts, Request request) {
+    const auto wanted = parse_operation_request(request.body);
+    if (!wanted) {
+        co_return wanted.error();
     }
+    const auto reset = co_await plan_dynamic_reset(parts, wanted->reset_keys);
+    if (!reset) {
+        co_return refusal_response(reset.error());
+    }
+    auto preview = diff_preview(diff_of(reset->plan, *parts.view(), parts.operations.book()),
+                                co_await with_amounts(parts, reset->plan.effects));
+    add_obstacles(parts, asked_by(request.peer, {.kind = OperationKind::reset_dynamic}), {},
+                  preview);
+    co_return message_response(api::PreviewAnswer{std::move(preview)});
+}
+
+void append_lines(api::Names& lines, const api::Names& more) {
+    lines.insert(lines.end(), more.begin(), more.end());
+}
+
+// Adds the plan of the scaling to the answer, and returns its preview.
+net::awaitable<Preview> add_scaling(ApiParts& parts, const ChangePlan& plan, bool is_session,
+                                    api::Diff& diff) {
+    const auto& scaling = *plan.scaling;
+    const OperationRequest wanted{
+        .work = {.kind = OperationKind::scale},
+        .is_session = is_session,
+        .rest = {.configuration = plan.configures() ? to_yaml(plan.wanted) : ""}};
+    auto answer =
+        co_await staged_plan_answer(parts, wanted, scale_body(scaling.role, scaling.replicas));
+    const bool is_unsafe = answer && *answer->refusal->code == "NOT_SAFE";
+    const Objection downtime{"NOT_SAFE", is_unsafe ? *answer->refusal->message : "",
+                             row_of(Risk::unavailable).member};
+    if (is_unsafe) {
+        answer = co_await staged_plan_answer(parts, {.work = wanted.work, .rest = wanted.rest},
+                                             scale_body(scaling.role, scaling.replicas, true));
+    }
+    if (!answer || answer->refusal.is_set()) {
+        diff.refused.push_back(
+            fmt::format("{}: {}", scaling.difference.parts.key,
+                        answer ? *answer->refusal->message : answer.error().message));
+        diff.changes.front().restarts.clear();
+        co_return Preview();
+    }
+    auto preview = *std::exchange(answer->preview, {});
+    if (is_unsafe) {
+        add_objection(preview, downtime);
+    }
+    diff.scale.edit().plan = *std::move(answer);
+    co_return preview;
 }
 
 }  // namespace
 
-net::awaitable<Response> diff_response(ApiParts& parts, OperationRequest request, Asker asker) {
-    auto reviewed = co_await review_change(parts, request.work.document.text,
-                                           request.work.document.against, asker);
-    if (!reviewed) {
-        co_return refusal_response(reviewed.error());
+net::awaitable<Response> diff_response(ApiParts& parts, FileParts file, Asker asker,
+                                       bool validates) {
+    const auto& request = file.request;
+    // A revision that is applied from here on makes the request for this plan fail.
+    const auto revision = co_await current_revision(parts);
+    auto plan = co_await plan_change(parts, request, asker);
+    if (!plan) {
+        co_return refusal_response(plan.error());
     }
-    const auto& [present, wanted, change, base, scaled, warnings, client_errors] = *reviewed;
-    std::vector<std::string> notes;
-    if (scaled && request.accepts_scale) {
-        notes = co_await review_as_scale(parts, *reviewed, *scaled);
-    }
-    auto answer = change_answer(
-        change, present, wanted,
-        plan_documents(present, wanted, *parts.view(), parts.operations.book()), *parts.view());
-    append_lines(answer, "notes", notes);
-    append_lines(answer, "warnings", change.warnings);
-    append_lines(answer, "notes", co_await find_principal_notes(parts, present, wanted));
-    append_lines(answer, "client_errors", client_errors);
-    if (const auto effect = irreversible_step(change); !effect.empty()) {
-        answer["irreversible"] = effect;
-    }
-    for (const auto& warning : warnings) {
-        answer["validation_warnings"].append(document::to_string(warning));
-    }
-    if (scaled) {
-        answer["scale"]["role"] = std::string(to_string(*scaled));
-        answer["scale"]["replicas"] = replicas_of(wanted, *scaled);
-    }
-    if (base) {
-        answer["base"]["current"] = base->revision.current;
-        answer["base"]["overwritten"] =
-            text_array(base->overwritten.value_or(std::vector<std::string>()));
-        answer["base"]["not_compared"] = base->overwritten ? "" : base->overwritten.error().message;
-    }
+    const auto& [present, wanted] = std::tie(plan->present, plan->wanted);
+    plan->warnings = request.is_file ? file.warnings : plan->warnings;
+    auto diff = diff_of(*plan, *parts.view(), parts.operations.book());
+    append_lines(diff.notes.edit(), co_await find_principal_notes(parts, present, wanted));
     if (present.kafka.version != wanted.kafka.version) {
         const auto check = co_await check_running_cluster(parts, present, wanted);
-        const auto missing = co_await find_missing_installations(parts, wanted.kafka.version);
-        append_lines(answer, "refused", check.refusals);
-        append_lines(answer, "notes", check.notes);
-        append_lines(answer, "not_installed", missing);
+        append_lines(diff.refused, check.refusals);
+        append_lines(diff.notes.edit(), check.notes);
+        diff.not_installed =
+            api::if_any(co_await find_missing_installations(parts, wanted.kafka.version));
     }
-    auto preview = diff_preview(answer);
-    if (scaled && request.accepts_scale && change.refused.empty()) {
-        co_await add_scaling(parts, request.is_session, *scaled, replicas_of(wanted, *scaled),
-                             preview);
-    } else {
-        co_await complete_change_preview(parts, *reviewed, std::move(request), asker, preview);
+    const auto scaling =
+        plan->scales ? co_await add_scaling(parts, *plan, request.is_session, diff) : Preview();
+    if (file.declared) {
+        add_declarations(diff, file.stored, *file.declared,
+                         co_await plan_declarations(parts, *file.declared, validates));
     }
-    co_return preview_response(preview, std::move(answer));
+    auto preview = diff_preview(diff, co_await with_amounts(parts, plan->effects));
+    preview.object = "cluster " + parts.view()->cluster;
+    if (!scaling.steps.empty() && !preview.steps.empty()) {  // The stages are the steps then.
+        append_lines(preview.notes, std::exchange(preview.steps, {}));
+    }
+    add_part(preview, scaling);
+    if (const auto current = check_base(parts, *plan, request.work.document.against); !current) {
+        add_refusal(current.error(), preview);
+    } else if (request.is_file) {
+        diff.based_on = api::FileBase{revision, digest_of(file.stored)};
+    }
+    if (plan->configures()) {
+        co_await add_verdict_on_settings(parts, *plan, request, asker, preview);
+    }
+    diff.preview = std::move(preview);
+    co_return message_response(diff);
 }
 
 std::vector<ApiOperation> make_document_rows(ApiParts& parts) {
-    auto diff = document_row(parts, "POST", "/v1/diff", post_diff, "diff",
+    auto diff = document_row(parts, "POST", "/v1/diff", post_diff<false>, "diff",
                              "Compares a cluster configuration with the current one and lists the "
                              "changes and the nodes that would restart",
                              "Diff");
-    diff.body = "DiffRequest";
-    diff.route.body_limit = JsonLimits{}.bytes;  // The handler parses no more than this.
+    diff.route.body_limit = JsonLimits{}.bytes;
+    auto plan =
+        document_row(parts, "POST", "/v1/plan/apply", post_diff<true>, "planApply",
+                     "Shows what a whole cluster.yaml would change: its settings, the number of "
+                     "nodes and its declarations",
+                     "Diff");
+    plan.body = diff.body = "DiffRequest";
+    auto apply = api_row(
+        parts, "POST", "/v1/apply", post_file, "apply",
+        "Applies a whole cluster.yaml: its settings, the number of nodes and its declarations",
+        "FileResult");
+    apply.body = "FileRequest";
+    apply.headers = {idempotency_header()};
+    for (auto* const row : {&plan, &apply}) {
+        row->session_refusal = kSessionGetsNoCredential;  // Declarations use passwords.
+        row->route.body_limit = kLargestFile;
+        row->route.deadline = std::chrono::minutes{5};
+    }
+    auto reset =
+        document_row(parts, "POST", "/v1/plan/drift/reset", post_reset_plan, "planDriftReset",
+                     "Shows what the removal of dynamic broker settings would do", "PreviewAnswer");
+    reset.body = "ResetDynamicRequest";
     return {document_row(parts, "GET", "/v1/document", get_document, "getClusterDocument",
                          "Returns the current cluster configuration", "ClusterDocument"),
-            std::move(diff)};
+            std::move(diff), std::move(plan), std::move(apply), std::move(reset)};
 }
 
 }  // namespace ballast::coordinator

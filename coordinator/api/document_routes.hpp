@@ -6,12 +6,13 @@
 #include <vector>
 
 #include "coordinator/api/routes.hpp"
+#include "coordinator/reconcile/gate/file_gate.hpp"
 
 namespace ballast::coordinator {
 
 // Answers with the schema Diff for a request to apply a configuration. It changes nothing.
-boost::asio::awaitable<http::Response> diff_response(ApiParts& parts, OperationRequest request,
-                                                     Asker asker);
+boost::asio::awaitable<http::Response> diff_response(ApiParts& parts, FileParts file, Asker asker,
+                                                     bool validates = true);
 
 std::vector<ApiOperation> make_document_rows(ApiParts& parts);
 

@@ -9,6 +9,7 @@
 #include <boost/asio/use_awaitable.hpp>
 
 #include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 
 namespace ballast::coordinator {
 
@@ -62,9 +63,9 @@ std::string event(std::string_view name, const std::string& data) {
 
 Json::Value page_snapshot(const ClusterView& view, Moment moment, const PlannedRestarts& planned) {
     Json::Value out;
-    out["health"] = health_answer(view, moment, planned);
-    out["cluster"] = cluster_answer(view, moment);
-    out["nodes"] = nodes_answer(view, moment)["nodes"];
+    out["health"] = api::write(health_answer(view, moment, planned));
+    out["cluster"] = api::write(cluster_answer(view, moment));
+    out["nodes"] = json_array(nodes_answer(view, moment).nodes, api::write<api::Node>);
     for (auto& node : out["nodes"]) {
         leave_out_figures(node);
     }
@@ -74,8 +75,8 @@ Json::Value page_snapshot(const ClusterView& view, Moment moment, const PlannedR
                                        .under_min_isr = true,
                                        .unavailable = true,
                                        .limit = kMostEventTopics});
-    out["topics"] = topics["topics"];
-    out["more_topics"] = !topics["next"].isNull();
+    out["topics"] = json_array(topics.topics, api::write<api::Topic>);
+    out["more_topics"] = topics.next.is_set();
     out["fresh_seconds"] = std::chrono::duration<double>(view.fresh).count();
     out["metadata_fresh_seconds"] = std::chrono::duration<double>(view.metadata_fresh).count();
     return out;

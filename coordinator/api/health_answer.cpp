@@ -11,22 +11,20 @@
 namespace ballast::coordinator {
 namespace {
 
-Json::Value finding_value(const Finding& finding, std::optional<std::size_t> cause) {
-    Json::Value out;
-    out["code"] = finding.code;
-    out["severity"] = std::string(to_string(finding.severity));
-    out["message"] = finding.message;
-    out["next_step"] = finding.next_step;
-    out["blocks_restart"] = finding.blocks_restart;
-    out["nodes"] = text_array(finding.nodes);
-    out["partitions"] = text_array(finding.partitions.names);
-    out["partition_count"] = count_value(finding.partitions.count);
+api::Finding finding_message(const Finding& finding, std::optional<std::size_t> cause) {
     const auto application = finding.application.value_or(Application{});
-    out["about_application"] = finding.application.has_value();
-    out["topics"] = text_array(application.topics);
-    out["groups"] = text_array(application.groups);
-    out["caused_by"] = cause ? count_value(*cause) : Json::Value();
-    return out;
+    return {.code = finding.code,
+            .severity = std::string(to_string(finding.severity)),
+            .message = finding.message,
+            .next_step = finding.next_step,
+            .blocks_restart = finding.blocks_restart,
+            .caused_by = cause.transform(as_count),
+            .about_application = finding.application.has_value(),
+            .topics = application.topics,
+            .groups = application.groups,
+            .nodes = finding.nodes,
+            .partitions = finding.partitions.names,
+            .partition_count = as_count(finding.partitions.count)};
 }
 
 }  // namespace
@@ -54,33 +52,30 @@ Json::Value features_value(const std::vector<kafka::FeatureLevel>& levels) {
     }
     return out;
 }
-void put_age(const ClusterView& view, Moment moment, Json::Value& answer) {
-    const auto age = age_seconds(view, moment.steady);
-    if (view.agentless) {
-        answer["not_checked"] = not_checked(*view.agentless);
-    }
-    answer["age_seconds"] = age ? Json::Value(*age) : Json::Value();
-    answer["as_of"] =
-        age ? Json::Value(to_rfc3339(moment.wall - std::chrono::duration_cast<WallTime::duration>(
-                                                       std::chrono::duration<double>(*age)),
-                                     true))
-            : Json::Value();
+Age age_of(const ClusterView& view, Moment moment) {
+    const auto seconds = age_seconds(view, moment.steady);
+    const auto as_of = [&](double age) {
+        return to_rfc3339(moment.wall - std::chrono::duration_cast<WallTime::duration>(
+                                            std::chrono::duration<double>(age)),
+                          true);
+    };
+    return {.as_of = seconds.transform(as_of),
+            .seconds = seconds,
+            .not_checked = view.agentless ? api::Maybe<std::string>(not_checked(*view.agentless))
+                                          : std::nullopt};
 }
 
-Json::Value health_answer(const ClusterView& view, Moment moment, const PlannedRestarts& planned) {
+api::Health health_answer(const ClusterView& view, Moment moment, const PlannedRestarts& planned) {
     const auto health = judge(view, planned);
-    Json::Value out;
-    out["cluster"] = view.cluster;
-    out["verdict"] = std::string(to_string(health.verdict));
-    put_age(view, moment, out);
-    out["restart_blocked"] = health.restart_blocked();
-    out["restart_blockers"] = blockers_value(health.restart_blockers);
-    out["findings"] = Json::Value(Json::arrayValue);
+    api::Health out{.cluster = view.cluster,
+                    .verdict = std::string(to_string(health.verdict)),
+                    .restart_blocked = health.restart_blocked(),
+                    .restart_blockers = blocker_messages(health.restart_blockers)};
     const auto causes = find_causes(view, health.findings);
     for (std::size_t i = 0; i < causes.size(); ++i) {
-        out["findings"].append(finding_value(health.findings[i], causes[i]));
+        out.findings.push_back(finding_message(health.findings[i], causes[i]));
     }
-    return out;
+    return with_age(view, moment, std::move(out));
 }
 
 }  // namespace ballast::coordinator

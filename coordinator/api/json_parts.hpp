@@ -13,13 +13,14 @@
 
 namespace ballast::coordinator {
 
-// Null where it is empty.
-Json::Value text_or_null(const std::string& text);
-
 Json::Value count_value(std::size_t count);
+
+inline std::int64_t as_count(std::size_t count) {
+    return static_cast<std::int64_t>(count);
+}
 
 // In milliseconds, which is what a clock that is asked once a second can tell.
 double seconds_between(SteadyTime from, SteadyTime to);
-Json::Value seconds_since(const std::optional<SteadyTime>& from, SteadyTime now);
+std::optional<double> seconds_since(const std::optional<SteadyTime>& from, SteadyTime now);
 
 }  // namespace ballast::coordinator

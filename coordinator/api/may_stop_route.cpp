@@ -65,10 +65,8 @@ net::awaitable<http::Response> get_may_stop(ApiParts& parts, http::Request reque
         may_stop_answer(*view, {parts.clock.steady(), parts.clock.wall()},
                         rack.empty() ? may_stop(*view, nodes, policy)
                                      : may_lose_rack(*view, rack, std::move(hosts), policy));
-    if (!rack.empty()) {
-        answer["rack"] = rack;
-    }
-    co_return http::json_response(answer);
+    answer.rack = api::if_any(rack);
+    co_return message_response(answer);
 }
 
 }  // namespace

@@ -112,22 +112,21 @@ boost::asio::awaitable<http::Response> post_stop_reservation(ApiParts& parts,
         }
     }
     const auto verdict = reserve_stop(parts, *view, wanted->stop, wanted->is_preview);
-    Json::Value out;
-    out["may_stop"] =
-        may_stop_answer(*view, {parts.clock.steady(), parts.clock.wall()}, verdict.stop);
-    out["harmless"] = verdict.is_harmless;
-    out["excusable"] = verdict.is_excusable;
-    out["settling"] = verdict.is_settling;
+    api::StopVerdict out{.may_stop = may_stop_answer(
+                             *view, {parts.clock.steady(), parts.clock.wall()}, verdict.stop),
+                         .harmless = verdict.is_harmless,
+                         .excusable = verdict.is_excusable,
+                         .settling = verdict.is_settling};
     if (wanted->is_preview && !wanted->stop.restarts) {
         auto preview = stop_preview(*view, wanted->stop.nodes, verdict);
         // A browser cannot reach the agents, and the route that stops a node for it is stricter.
         if (const auto may = check_no_operation_runs(parts, *view, wanted->stop);
             !may && request.peer.is_session && preview.refusals.empty()) {
-            preview.refuse(may.error());
+            add_objection(preview, may.error());
         }
-        out["preview"] = to_json_value(preview);
+        out.preview = std::move(preview);
     }
-    co_return http::json_response(out);
+    co_return message_response(out);
 }
 
 Result<void> check_and_reserve(ApiParts& parts, const ClusterView& view,

@@ -6,26 +6,25 @@
 #include <chrono>
 #include <map>
 
+#include "common/base/collect.hpp"
 #include "common/base/json.hpp"
 #include "common/base/units.hpp"
 #include "coordinator/api/answers.hpp"
-#include "coordinator/api/json_parts.hpp"
 #include "coordinator/operations/journal/operation_json.hpp"
 #include "coordinator/operations/restarts/next_document.hpp"
 
 namespace ballast::coordinator {
 namespace {
 
-std::size_t count(const Operation& operation, Turn turn) {
-    return static_cast<std::size_t>(
-        std::ranges::count(operation.nodes, turn, &OperationNode::turn));
+std::int64_t count(const Operation& operation, Turn turn) {
+    return std::ranges::count(operation.nodes, turn, &OperationNode::turn);
 }
 
 using Seconds = std::chrono::duration<double>;
 
 // The plan's own guess, corrected by how long the batches took that are done. Null if the
 // operation is not on its way to the end, or has already taken longer than the guess.
-Json::Value seconds_left(const Operation& operation, const Step& step, WallTime now) {
+api::Maybe<std::int64_t> seconds_left(const Operation& operation, const Step& step, WallTime now) {
     if (operation.state != OperationState::running) {
         return {};
     }
@@ -33,8 +32,7 @@ Json::Value seconds_left(const Operation& operation, const Step& step, WallTime 
         const auto& [all, done] = step.moved.bytes;
         // Empty partitions often move first, and their rate would predict months.
         const bool is_measured = step.moved.rate > 0 && done >= std::min(all / 100, 64 * kMebi);
-        return is_measured ? Json::Value(Json::Int64{(all - done) / step.moved.rate})
-                           : Json::Value();
+        return is_measured ? api::Maybe((all - done) / step.moved.rate) : std::nullopt;
     }
     std::map<WallTime, Seconds> batches;  // how long each took so far, by its beginning
     for (const auto& node : operation.nodes) {
@@ -54,37 +52,35 @@ Json::Value seconds_left(const Operation& operation, const Step& step, WallTime 
     const double pace = before.count() > 0 && expected.count() > 0 ? before / expected : 1;
     const auto left = operation.expected_left * pace - newest +
                       operation.expected * pace * operation.work.document.later.size();
-    return left.count() < 1 ? Json::Value() : Json::Value(static_cast<Json::Int64>(left.count()));
+    return left.count() < 1 ? std::nullopt : api::Maybe(static_cast<std::int64_t>(left.count()));
 }
 
-Json::Value moves_value(const Operation& operation, const MoveProgress& moved) {
-    Json::Value out;
-    out["partitions"] = count_value(operation.moves.count());
-    out["later"] = count_value(operation.moves.later);
+api::OperationMoves moves_message(const Operation& operation, const MoveProgress& moved) {
+    const auto partitions = static_cast<std::int64_t>(operation.moves.count());
     // Progress is measured only while the operation runs.
-    out["partitions_done"] = count_value(
-        operation.state == OperationState::done ? operation.moves.count() : moved.partitions_done);
-    out["bytes"] = Json::Int64{moved.bytes.all};
-    out["bytes_done"] = Json::Int64{moved.bytes.done};
-    out["rate"] = Json::Int64{moved.rate};
-    out["limit"] = Json::Int64{moved.limit};
-    out["brokers"] = Json::Value(Json::arrayValue);
-    for (const auto& [id, bytes] : moved.brokers) {
-        out["brokers"].append(json_object({{"name", fmt::format("kafka-{}", id)},
-                                           {"bytes", Json::Int64{bytes.all}},
-                                           {"bytes_done", Json::Int64{bytes.done}}}));
-    }
-    return out;
+    return {.partitions = partitions,
+            .partitions_done = operation.state == OperationState::done
+                                   ? partitions
+                                   : static_cast<std::int64_t>(moved.partitions_done),
+            .later = static_cast<std::int64_t>(operation.moves.later),
+            .bytes = moved.bytes.all,
+            .bytes_done = moved.bytes.done,
+            .rate = moved.rate,
+            .limit = moved.limit,
+            .brokers = to_vector(moved.brokers, [](const auto& one) {
+                return api::OperationMovesBroker{fmt::format("kafka-{}", one.first), one.second.all,
+                                                 one.second.done};
+            })};
 }
 
 // What may be asked of it now.
-Json::Value allowed_events(const Operation& operation) {
-    Json::Value out(Json::arrayValue);
+api::Names allowed_events(const Operation& operation) {
+    api::Names out;
     for (const auto event :
          {OperationEvent::pause, OperationEvent::resume, OperationEvent::cancel}) {
         const auto next = next_state(operation.state, event);
         if (next && *next != operation.state) {
-            out.append(std::string(to_string(event)));
+            out.emplace_back(to_string(event));
         }
     }
     return out;
@@ -95,7 +91,8 @@ const Operation& root_of(const OperationBook& book, const Operation& operation) 
     return parent == nullptr ? operation : *parent;
 }
 
-Json::Value merged_history(const OperationBook& book, const Operation& parent) {
+std::vector<api::OperationHistoryItem> merged_history(const OperationBook& book,
+                                                      const Operation& parent) {
     std::multimap<WallTime, std::string> entries;
     for (const auto& part : book.all()) {
         if (part.id == parent.id || part.parent == parent.id) {
@@ -105,11 +102,9 @@ Json::Value merged_history(const OperationBook& book, const Operation& parent) {
             }
         }
     }
-    Json::Value out(Json::arrayValue);
-    for (const auto& [at, text] : entries) {
-        out.append(json_object({{"at", to_rfc3339(at, true)}, {"text", text}}));
-    }
-    return out;
+    return to_vector(entries, [](const auto& entry) {
+        return api::OperationHistoryItem{to_rfc3339(entry.first, true), entry.second};
+    });
 }
 
 // The child that runs now, or else the last one of any stage.
@@ -123,8 +118,8 @@ const Operation* shown_child(const OperationBook& book, const Operation& parent)
 
 }  // namespace
 
-Json::Value answer_with_children(const OperationBook& book, const Operation& operation,
-                                 const Step& last_step, Moment moment) {
+api::Operation answer_with_children(const OperationBook& book, const Operation& operation,
+                                    const Step& last_step, Moment moment) {
     if (!operation.staged) {
         return operation_answer(operation, last_step, moment);
     }
@@ -139,109 +134,96 @@ Json::Value answer_with_children(const OperationBook& book, const Operation& ope
                                                                    : phase_of(node.turn));
     }
     auto out = operation_answer(operation, own, moment);
-    out["stage"] = stage == nullptr || is_over(operation.state) ? "" : stage->name;
-    out["eta_seconds"] = Json::Value();
-    out["history"] = merged_history(book, operation);
-    for (auto& entry : out["stages"]) {
-        entry.removeMember("code");
-        entry.removeMember("message");
-    }
+    out.stage = stage == nullptr || is_over(operation.state) ? "" : stage->name;
+    out.eta_seconds = std::nullopt;
+    out.history = merged_history(book, operation);
     const auto* const child = shown_child(book, operation);
     if (child == nullptr) {
         return out;
     }
-    const auto progress = operation_answer(*child, last_step, moment);
-    std::vector<const char*> shown{"moves", "longest_wait_ms"};
+    auto progress = operation_answer(*child, last_step, moment);
+    out.moves = std::move(progress.moves);
+    out.longest_wait_ms = progress.longest_wait_ms;
     if (!is_over(child->state)) {
-        shown.insert(shown.end(), {"nodes", "nodes_done", "nodes_total", "waits", "document",
-                                   "partitions_catching_up", "leaders_to_return", "eta_seconds"});
-    }
-    for (const auto* const member : shown) {
-        if (progress.isMember(member)) {
-            out[member] = progress[member];
-        }
+        out.document = std::move(progress.document);
+        out.nodes = std::move(progress.nodes);
+        out.nodes_done = progress.nodes_done;
+        out.nodes_total = progress.nodes_total;
+        out.waits = std::move(progress.waits);
+        out.partitions_catching_up = progress.partitions_catching_up;
+        out.leaders_to_return = progress.leaders_to_return;
+        out.eta_seconds = progress.eta_seconds;
     }
     return out;
 }
 
-Json::Value operation_answer(const Operation& operation, const Step& last_step, Moment moment) {
+api::Operation operation_answer(const Operation& operation, const Step& last_step, Moment moment) {
     const Step none;
     const auto& step =
         is_in_foreground(operation) || is_stalled_maintenance(operation) ? last_step : none;
-    auto out = to_json_value(operation);
-    for (const auto* member : {"number", "handover", "request_key", "request_digest",
-                               "expected_seconds", "expected_left_seconds"}) {
-        out.removeMember(member);
-    }
+    // The schema has the journal's names, and leaves out what may have secrets.
+    auto stored = to_json_value(operation);
+    stored.removeMember("moves");
+    const bool has_document = stored.removeMember("document", nullptr);
+    auto out = api::read<api::Operation>(stored).value_or(api::Operation());
     if (operation.moves.all) {
-        out["moves"] = moves_value(operation, step.moved);
+        out.moves = moves_message(operation, step.moved);
     }
-    if (out.isMember("document")) {  // its texts may have secrets
-        const auto& document = operation.work.document;
-        out["document"] = Json::objectValue;
-        out["document"]["revision"] = document.revision;
-        out["document"]["step"] = step_in_words(document);
+    if (has_document) {
+        out.document = api::OperationDocument{operation.work.document.revision,
+                                              step_in_words(operation.work.document)};
     }
-    for (Json::ArrayIndex i = 0; i < out["nodes"].size(); ++i) {
-        const auto phase =
-            i < step.phases.size() ? step.phases[i] : phase_of(operation.nodes[i].turn);
-        out["nodes"][i]["phase"] = std::string(to_string(phase));
-        out["nodes"][i].removeMember("command_id");
-        out["nodes"][i].removeMember("incarnation");
+    for (std::size_t i = 0; i < out.nodes.size(); ++i) {
+        out.nodes[i].phase =
+            to_string(i < step.phases.size() ? step.phases[i] : phase_of(operation.nodes[i].turn));
     }
-    out["waits"] = blockers_value(step.waits);
-    out["partitions_catching_up"] = count_value(step.catching_up.count);
-    out["leaders_to_return"] = count_value(step.leaders_away);
-    out["nodes_done"] = count_value(count(operation, Turn::done));
-    out["nodes_total"] = count_value(operation.nodes.size());
-    out["eta_seconds"] = seconds_left(operation, step, moment.wall);
-    out["may"] = allowed_events(operation);
+    out.waits = blocker_messages(step.waits);
+    out.partitions_catching_up = static_cast<std::int64_t>(step.catching_up.count);
+    out.leaders_to_return = static_cast<std::int64_t>(step.leaders_away);
+    out.nodes_done = count(operation, Turn::done);
+    out.nodes_total = std::ssize(operation.nodes);
+    out.eta_seconds = seconds_left(operation, step, moment.wall);
+    out.may = allowed_events(operation);
     return out;
 }
 
-Json::Value newest_operation_answer(const OperationBook& book, const Step& last_step,
-                                    Moment moment) {
-    constexpr Json::ArrayIndex kEntries = 10;
+std::optional<api::Operation> newest_operation_answer(const OperationBook& book,
+                                                      const Step& last_step, Moment moment) {
+    constexpr std::ptrdiff_t kEntries = 10;
     if (book.all().empty()) {
-        return {};
+        return std::nullopt;
     }
     const auto* const active = book.active();
-    const auto& newest = root_of(book, active == nullptr ? book.all().back() : *active);
-    auto out = answer_with_children(book, newest, last_step, moment);
-    Json::Value history(Json::arrayValue);
-    const auto all = out["history"].size();
-    for (auto i = all - std::min(all, kEntries); i < all; ++i) {
-        history.append(out["history"][i]);
-    }
-    out["history"] = history;
+    auto out = answer_with_children(
+        book, root_of(book, active == nullptr ? book.all().back() : *active), last_step, moment);
+    out.history.erase(out.history.begin(),
+                      out.history.end() - std::min(std::ssize(out.history), kEntries));
     return out;
 }
 
-Json::Value operations_answer(const OperationBook& book) {
-    Json::Value out;
-    out["operations"] = Json::Value(Json::arrayValue);
+api::Operations operations_answer(const OperationBook& book) {
     // An operation precedes its children.
     std::multimap<std::uint64_t, const Operation*, std::greater<>> listed;
     for (const auto& operation : book.all()) {
         listed.emplace(root_of(book, operation).number, &operation);
     }
-    for (const auto& [number, at] : listed) {
-        const auto whole = to_json_value(*at);
-        Json::Value entry;
-        for (const auto* key :
-             {"id", "kind", "reason", "by", "state", "code", "message", "created", "ended"}) {
-            entry[key] = whole[key];
-        }
-        for (const auto* key : {"parent", "subject"}) {
-            if (whole.isMember(key)) {
-                entry[key] = whole[key];
-            }
-        }
-        entry["nodes_done"] = count_value(count(*at, Turn::done));
-        entry["nodes_total"] = count_value(at->nodes.size());
-        out["operations"].append(entry);
-    }
-    return out;
+    return {to_vector(listed, [](const auto& entry) {
+        const Operation& one = *entry.second;
+        return api::OperationSummary{
+            .id = one.id,
+            .kind = std::string(to_string(one.work.kind)),
+            .code = one.code,
+            .parent = api::if_any(one.parent),
+            .subject = api::if_any(one.subject),
+            .reason = one.reason,
+            .by = one.by,
+            .state = std::string(to_string(one.state)),
+            .message = one.message,
+            .created = to_rfc3339(one.created, true),
+            .ended = api::if_any(one.ended ? to_rfc3339(*one.ended, true) : ""),
+            .nodes_done = count(one, Turn::done),
+            .nodes_total = std::ssize(one.nodes)};
+    })};
 }
 
 }  // namespace ballast::coordinator

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "common/agent_api/command.hpp"
+#include "common/base/bytes.hpp"
 #include "common/base/json.hpp"
 #include "common/base/json_range.hpp"
 #include "common/base/text.hpp"
@@ -83,8 +84,6 @@ Result<Work> read_work(const Json::Value& root) {
         TRY(work.document.text, view.string("document"));
         TRY(work.document.against, read_against(root));
     }
-    TRY(work.document.accepts_loss, view.boolean_or("accept_loss", false));
-    TRY(work.document.accepts_less_security, view.boolean_or("accept_less_security", false));
     if (!row_of(*kind).needs_nodes) {
         return work;
     }
@@ -120,7 +119,7 @@ Result<OperationRequest> read_operation_request(const Json::Value& root) {
     TRY(request.supersede, view.boolean_or("supersede", false));
     TRY(request.accepts_scale, view.boolean_or("accept_scale", false));
     TRY(request.accepts_metadata_changes, view.boolean_or("accept_metadata_changes", false));
-    TRY(request.accepts_irreversible, view.boolean_or("accept_irreversible", false));
+    TRY(request.consent, guard::read_consent(root));
     if (request.work.kind == OperationKind::migrate) {
         const auto goal = parse_migration_goal(view.string("goal").value_or(""));
         if (!goal) {
@@ -141,18 +140,14 @@ Result<OperationRequest> read_operation_request(const Json::Value& root) {
     return request;
 }
 
-Result<OperationRequest> read_rollback_request(const Json::Value& root) {
-    const JsonView view(root);
-    TRY_VOID(view.only({"accept_loss", "accept_less_security", "allow_unavailable",
-                        "allow_client_errors", "reason"}));
-    OperationRequest request;
-    auto& work = request.work;
-    work.kind = OperationKind::apply;
-    TRY(work.document.accepts_loss, view.boolean_or("accept_loss", false));
-    TRY(work.document.accepts_less_security, view.boolean_or("accept_less_security", false));
-    TRY(work.options.allow_unavailable, view.boolean_or("allow_unavailable", false));
-    TRY(work.options.allow_client_errors, view.boolean_or("allow_client_errors", false));
-    TRY(request.reason, read_reason(view));
+// A rollback and a whole file are both applied, and take every consent.
+template <class Request>
+Result<OperationRequest> read_apply_request(const Json::Value& root) {
+    TRY_VOID(api::read_request<Request>(root));
+    OperationRequest request{.work = {.kind = OperationKind::apply}};
+    TRY(request.consent, guard::read_consent(root));
+    request.work.options.allow_unavailable = request.consent.unavailable;
+    TRY(request.reason, read_reason(JsonView(root)));
     return request;
 }
 
@@ -217,7 +212,29 @@ std::expected<OperationRequest, http::Response> parse_operation_request(std::str
 }
 
 std::expected<OperationRequest, http::Response> parse_rollback_request(std::string_view body) {
-    return parse(trim(body).empty() ? std::string_view("{}") : body, read_rollback_request);
+    return parse(trim(body).empty() ? std::string_view("{}") : body,
+                 read_apply_request<api::RollbackRequest>);
+}
+
+Result<OperationRequest> read_file_request(const Json::Value& root) {
+    return read_apply_request<api::FileRequest>(root);
+}
+
+Result<void> take_caller(const http::Request& request, OperationRequest& wanted) {
+    wanted.by = request.peer.name;
+    wanted.is_session = request.peer.is_session;
+    const auto key = request.headers.find("idempotency-key");
+    if (key == request.headers.end()) {
+        return {};
+    }
+    if (!is_name(key->second)) {
+        return wrong("Idempotency-Key: must be 1 to 249 letters, digits or the characters ._-");
+    }
+    wanted.key = key->second;
+    // The order of the members and the white space do not count.
+    wanted.digest = sha256_hex(
+        to_json(parse_json(request.body, {.bytes = request.body.size()}).value_or(Json::Value())));
+    return {};
 }
 
 }  // namespace ballast::coordinator

@@ -37,7 +37,7 @@ using http::Response;
 constexpr std::chrono::milliseconds kWatchTick{250};
 constexpr std::chrono::seconds kWatchKeepAlive{15};
 
-Json::Value answer(const ApiParts& parts, const Operation& operation) {
+api::Operation answer(const ApiParts& parts, const Operation& operation) {
     return answer_with_children(parts.operations.book(), operation, parts.operations.last_step(),
                                 {parts.clock.steady(), parts.clock.wall()});
 }
@@ -52,9 +52,9 @@ net::awaitable<Response> begin_and_answer(ApiParts& parts, OperationRequest want
     }
     auto out = answer(parts, *begun);
     if (names_none && begun->staged && !begun->staged->goal.leaving.empty()) {
-        out["warnings"].append(default_removal_warning(begun->staged->goal));
+        out.warnings = api::Names{default_removal_warning(begun->staged->goal)};
     }
-    co_return http::json_response(out, 201);
+    co_return message_response(out, 201);
 }
 
 net::awaitable<Response> begin(ApiParts& parts, Request request) {
@@ -62,19 +62,8 @@ net::awaitable<Response> begin(ApiParts& parts, Request request) {
     if (!wanted) {
         co_return wanted.error();
     }
-    wanted->by = request.peer.name;
-    wanted->is_session = request.peer.is_session;
-    if (const auto key = request.headers.find("idempotency-key"); key != request.headers.end()) {
-        if (!is_name(key->second)) {
-            co_return http::error_response(
-                {ErrorKind::invalid,
-                 "Idempotency-Key: must be 1 to 249 letters, digits or the characters ._-",
-                 {}});
-        }
-        wanted->key = key->second;
-        // The order of the members and the white space do not count.
-        const auto root = parse_json(request.body, {.bytes = kLargestRebalance});
-        wanted->digest = sha256_hex(to_json(root.value_or(Json::Value())));
+    if (const auto taken = take_caller(request, *wanted); !taken) {
+        co_return http::error_response(taken.error());
     }
     co_return co_await begin_and_answer(parts, *std::move(wanted), Asker::person,
                                         std::move(request.body));
@@ -85,7 +74,7 @@ Error no_such(const std::string& id) {
 }
 
 net::awaitable<Response> list(ApiParts& parts, Request /*request*/) {
-    co_return http::json_response(operations_answer(parts.operations.book()));
+    co_return message_response(operations_answer(parts.operations.book()));
 }
 
 net::awaitable<Response> copy_journal(ApiParts& parts, Request /*request*/) {
@@ -122,7 +111,7 @@ net::awaitable<Response> show(ApiParts& parts, Request request) {
     }
     const auto* const operation = parts.operations.book().find(id);
     co_return operation == nullptr ? http::error_response(no_such(id))
-                                   : http::json_response(answer(parts, *operation));
+                                   : message_response(answer(parts, *operation));
 }
 
 net::awaitable<Response> show_inventory(ApiParts& parts, Request request) {
@@ -158,7 +147,7 @@ template <OperationEvent event>
 net::awaitable<Response> steer(ApiParts& parts, Request request) {
     const auto steered =
         co_await parts.operations.steer(request.parameters["id"], event, request.peer.name);
-    co_return steered ? http::json_response(answer(parts, *steered))
+    co_return steered ? message_response(answer(parts, *steered))
                       : http::error_response(steered.error());
 }
 
@@ -180,7 +169,7 @@ net::awaitable<Result<void>> watch(ApiParts& parts, Request request, http::BodyW
     auto last = parts.clock.steady();
     while (const auto* const operation = parts.operations.book().find(id)) {
         const bool over = is_over(operation->state);
-        auto text = to_json(answer(parts, *operation));
+        auto text = to_json(api::write(answer(parts, *operation)));
         if (text != sent) {
             CO_TRY_VOID(co_await body.write(fmt::format("event: operation\ndata: {}\n\n", text)));
             sent = std::move(text);
@@ -220,10 +209,7 @@ ApiOperation begin_row(ApiParts& parts) {
     operation.route.body_limit = kLargestRebalance;
     operation.body = "OperationRequest";
     operation.status = 201;
-    operation.headers = {{.name = "idempotency-key",
-                          .description = "Repeating a request with the same key returns the "
-                                         "existing operation instead of starting a new one. The "
-                                         "same key with another body is refused."}};
+    operation.headers = {idempotency_header()};
     return operation;
 }
 
@@ -286,6 +272,13 @@ ApiOperation rollback_row(ApiParts& parts) {
 }
 
 }  // namespace
+
+Parameter idempotency_header() {
+    return {.name = "idempotency-key",
+            .description =
+                "Repeating a request with the same key returns the existing operation "
+                "instead of starting a new one. The same key with another body is refused."};
+}
 
 std::vector<ApiOperation> make_operation_rows(ApiParts& parts) {
     return {

@@ -21,4 +21,6 @@ boost::asio::awaitable<Json::Value> export_journal(ApiParts& parts);
 
 http::Response refusal_response(const Refusal& refusal);
 
+Parameter idempotency_header();
+
 }  // namespace ballast::coordinator

@@ -1,84 +1,55 @@
 #include <json/value.h>
 
-#include "common/base/json.hpp"
-#include "common/base/json_array.hpp"
+#include <tuple>
+#include "common/base/collect.hpp"
 #include "coordinator/api/answers.hpp"
-#include "coordinator/api/json_parts.hpp"
 
 namespace ballast::coordinator {
-namespace {
 
-Json::Value blocker_value(const Blocker& blocker) {
-    Json::Value out;
-    out["code"] = blocker.code;
-    out["message"] = blocker.message;
-    out["node"] = blocker.node;
-    // The first one, for those who show one line a blocker.
-    out["partition"] =
-        blocker.partitions.names.empty() ? std::string() : blocker.partitions.names.front();
-    out["partitions"] = text_array(blocker.partitions.names);
-    out["count"] = count_value(blocker.partitions.count);
-    out["unknown"] = blocker.unknown;
-    return out;
+std::vector<api::Blocker> blocker_messages(const std::vector<Blocker>& blockers) {
+    return to_vector(blockers, [](const Blocker& blocker) {
+        const auto& [names, count] = std::tie(blocker.partitions.names, blocker.partitions.count);
+        return api::Blocker{.code = blocker.code,
+                            .message = blocker.message,
+                            .node = blocker.node,
+                            .partition = names.empty() ? "" : names.front(),
+                            .partitions = names,
+                            .count = static_cast<std::int64_t>(count),
+                            .unknown = blocker.unknown};
+    });
 }
 
-Json::Value batches_value(const std::vector<Batch>& batches) {
-    Json::Value out(Json::arrayValue);
-    for (const auto& batch : batches) {
-        out.append(json_object({{"number", static_cast<int>(out.size()) + 1},
-                                {"nodes", text_array(batch.nodes)},
-                                {"why", batch.why},
-                                {"expected_seconds", Json::Int64{batch.expected.count()}}}));
-    }
-    return out;
+api::MayStop may_stop_answer(const ClusterView& view, Moment moment, const MayStop& result) {
+    return with_age(view, moment,
+                    api::MayStop{.answer = std::string(to_string(result.answer)),
+                                 .nodes = result.nodes,
+                                 .blockers = blocker_messages(result.blockers),
+                                 .costs = blocker_messages(result.costs)});
 }
 
-}  // namespace
-
-Json::Value blockers_value(const std::vector<Blocker>& blockers) {
-    return json_array(blockers, blocker_value);
-}
-
-Json::Value may_stop_answer(const ClusterView& view, Moment moment, const MayStop& result) {
-    Json::Value out;
-    out["answer"] = std::string(to_string(result.answer));
-    out["nodes"] = text_array(result.nodes);
-    out["blockers"] = blockers_value(result.blockers);
-    out["costs"] = blockers_value(result.costs);
-    put_age(view, moment, out);
-    return out;
-}
-
-Json::Value plan_answer(const ClusterView& view, Moment moment, const RollOptions& options,
-                        const UpgradeCheck& upgrade) {
+api::Plan plan_answer(const ClusterView& view, Moment moment, const RollOptions& options,
+                      const UpgradeCheck& upgrade) {
     auto chosen = options;
     chosen.nodes = options.kafka_version.empty() ? options.nodes : upgrade.nodes;
     auto plan = options.kafka_version.empty() || !chosen.nodes.empty() ? plan_roll(view, chosen)
                                                                        : RollPlan();
     plan.refused.insert(plan.refused.begin(), upgrade.blockers.begin(), upgrade.blockers.end());
-    Json::Value out;
-    if (!options.kafka_version.empty()) {
-        out["kafka_version"] = options.kafka_version;
-    }
-    for (const auto& note : upgrade.notes) {
-        out["notes"].append(note);
-    }
+    api::Plan answer{.kafka_version = api::if_any(options.kafka_version),
+                     .notes = api::if_any(upgrade.notes),
+                     .refused = blocker_messages(plan.refused),
+                     .costs = blocker_messages(plan.costs),
+                     .expected_seconds = plan.expected.count()};
     if (view.agentless && view.agentless->uses_zookeeper && options.kafka_version.empty()) {
-        out["notes"].append("Ballast neither checks nor restarts the ZooKeeper servers");
+        answer.notes.edit().emplace_back(
+            "Ballast neither checks nor restarts the ZooKeeper servers");
     }
-    out["kind"] = "roll";
-    out["batches"] = batches_value(plan.batches);
+    for (const auto& [nodes, why, expected] : plan.batches) {
+        answer.batches.push_back({std::ssize(answer.batches) + 1, nodes, why, expected.count()});
+    }
     if (!plan.last.empty()) {
-        out["last"]["node"] = plan.last;
-        out["last"]["why"] = plan.last_why;
-    } else {
-        out["last"] = Json::Value();
+        answer.last = api::PlanLast{plan.last, plan.last_why};
     }
-    out["refused"] = blockers_value(plan.refused);
-    out["costs"] = blockers_value(plan.costs);
-    out["expected_seconds"] = Json::Int64{plan.expected.count()};
-    put_age(view, moment, out);
-    return out;
+    return with_age(view, moment, std::move(answer));
 }
 
 }  // namespace ballast::coordinator

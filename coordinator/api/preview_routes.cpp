@@ -27,8 +27,8 @@ namespace net = boost::asio;
 Result<std::vector<std::string>> read_previewed_nodes(const std::string& body,
                                                       const ClusterView& view) {
     TRY(const auto root, parse_json(body));
-    TRY_VOID(JsonView(root).only({"nodes"}));
-    TRY(auto nodes, JsonView(root).strings("nodes"));
+    TRY(auto request, api::read_request<api::NodesPlanRequest>(root));
+    auto& nodes = request.nodes;
     if (nodes.empty()) {
         return fail(ErrorKind::invalid, "/nodes: must name at least one node");
     }
@@ -46,15 +46,18 @@ void add_agent_refusals(const ClusterView& view, const std::vector<std::string>&
     for (const auto& name : nodes) {
         const auto* const node = find_node(view, name);
         if (node == nullptr || !is_fresh(view, node->heard)) {
-            preview.refuse(
+            add_objection(
+                preview,
                 Objection{"NOT_KNOWN", fmt::format("the agent of {} is not responding", name)});
         } else if (node->on_hold) {
-            preview.refuse(Objection{
-                "ON_HOLD", fmt::format("{0} is on hold; run `ballast node release {0}`", name)});
+            add_objection(
+                preview,
+                Objection{"ON_HOLD",
+                          fmt::format("{0} is on hold; run `ballast node release {0}`", name)});
         }
     }
     if (const auto current = check_state_current(view); !current) {
-        preview.refuse(current.error());
+        add_objection(preview, current.error());
     }
 }
 
@@ -96,7 +99,7 @@ net::awaitable<http::Response> post_node_preview(ApiParts& parts, http::Request 
     if (!nodes) {
         co_return http::error_response(nodes.error());
     }
-    co_return preview_response(co_await Make(parts, *nodes, request.peer));
+    co_return message_response(api::PreviewAnswer{co_await Make(parts, *nodes, request.peer)});
 }
 
 std::string steering_effect(const Operation& operation, const Operation* child,
@@ -140,18 +143,18 @@ net::awaitable<http::Response> post_steering_preview(ApiParts& parts, http::Requ
     }
     Preview preview{.object = "operation " + id};
     if (!checked || !steered) {
-        preview.refuse(checked ? steered.error() : checked.error());
+        add_objection(preview, checked ? steered.error() : checked.error());
     } else if ((*steered)->state == operation->state) {
-        preview.refuse(
-            Objection{"NOTHING_TO_DO",
-                      fmt::format("{} is already {}", id, to_lower(to_string(operation->state)))});
+        add_objection(preview, Objection{"NOTHING_TO_DO",
+                                         fmt::format("{} is already {}", id,
+                                                     to_lower(to_string(operation->state)))});
     } else {
         preview.summary.push_back(steering_effect(*operation, book.child_of(id), Event));
         if (!operation->parent.empty()) {
             preview.notes.push_back(fmt::format("This also applies to {}.", operation->parent));
         }
     }
-    co_return preview_response(preview);
+    co_return message_response(api::PreviewAnswer{preview});
 }
 
 net::awaitable<http::Response> post_rollback_preview(ApiParts& parts, http::Request request) {
@@ -161,15 +164,10 @@ net::awaitable<http::Response> post_rollback_preview(ApiParts& parts, http::Requ
     }
     auto wanted = asked_by(request.peer, {.kind = OperationKind::apply});
     wanted.work.document.text = *text;
-    co_return co_await diff_response(parts, std::move(wanted), Asker::cluster);
+    co_return co_await diff_response(parts, {.request = std::move(wanted)}, Asker::cluster);
 }
 
 }  // namespace
-
-http::Response preview_response(const Preview& preview, Json::Value answer) {
-    answer["preview"] = to_json_value(preview);
-    return http::json_response(answer);
-}
 
 Preview stop_preview(const ClusterView& view, const std::vector<std::string>& nodes,
                      const StopVerdict& verdict) {
@@ -182,8 +180,8 @@ Preview stop_preview(const ClusterView& view, const std::vector<std::string>& no
         preview.warnings.push_back(cost.message);
     }
     for (const auto& blocker : verdict.stop.blockers) {
-        preview.refuse(Objection{blocker.code, blocker.message,
-                                 verdict.is_excusable ? "allow_unavailable" : ""});
+        add_objection(preview, Objection{blocker.code, blocker.message,
+                                         verdict.is_excusable ? "allow_unavailable" : ""});
     }
     add_agent_refusals(view, nodes, preview);
     return preview;

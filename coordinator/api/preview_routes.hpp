@@ -13,9 +13,6 @@
 
 namespace ballast::coordinator {
 
-// Adds the member `preview` to the answer.
-http::Response preview_response(const Preview& preview, Json::Value answer = {});
-
 Preview stop_preview(const ClusterView& view, const std::vector<std::string>& nodes,
                      const StopVerdict& verdict);
 

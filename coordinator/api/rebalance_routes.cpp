@@ -94,17 +94,11 @@ Result<std::vector<PartitionMove>> read_given(const Json::Value& plan) {
                          : Result<std::vector<PartitionMove>>(std::move(moves));
 }
 
-Json::Value spread_value(const Spread& spread) {
-    return json_object({{"least", spread.least}, {"most", spread.most}});
-}
-
-Json::Value load_value(const BrokerLoad& load, bool knows_traffic) {
-    Json::Value out;
-    out["bytes"] = Json::Int64{load.bytes};
-    out["leaders"] = count_value(load.leaders);
-    out["traffic"] =
-        knows_traffic ? Json::Value(static_cast<Json::Int64>(load.traffic)) : Json::Value();
-    return out;
+api::BrokerLoad load_message(const BrokerLoad& load, bool knows_traffic) {
+    return {.bytes = load.bytes,
+            .leaders = static_cast<std::int64_t>(load.leaders),
+            .traffic =
+                knows_traffic ? api::Maybe(static_cast<std::int64_t>(load.traffic)) : std::nullopt};
 }
 
 net::awaitable<Response> post_plan(ApiParts& parts, Request request) {
@@ -121,12 +115,9 @@ net::awaitable<Response> post_plan(ApiParts& parts, Request request) {
         co_return http::error_response(422, "INVALID", limit.error().message);
     }
     const auto plan = co_await plan_rebalance_now(parts, *options);
-    auto answer = rebalance_answer(plan, *parts.view(), {parts.clock.steady(), parts.clock.wall()});
-    if (const auto remaining = co_await warn_about_log_dir(parts, options->empty);
-        !remaining.empty()) {
-        answer["remaining_metadata"] = remaining;
-    }
-    auto preview = rebalance_preview(answer);
+    auto answer = co_await rebalance_answer(parts, plan, options->empty);
+    auto& preview = answer.preview.edit() = rebalance_preview(answer);
+    add_effects(preview, plan.refused.empty() ? fewer_replicas_effects(plan) : guard::Effects());
     if (!options->topic.empty()) {
         preview.object = "topic " + options->topic;
     }
@@ -135,48 +126,39 @@ net::awaitable<Response> post_plan(ApiParts& parts, Request request) {
                        .options = {.nodes = plan.nodes}});
     add_unsafe_turns(parts, wanted, preview);
     add_obstacles(parts, wanted, {}, preview);
-    co_return preview_response(preview, std::move(answer));
+    co_return message_response(answer);
 }
 
 }  // namespace
 
-Json::Value rebalance_answer(const RebalancePlan& plan, const ClusterView& view, Moment moment) {
-    Json::Value out;
-    out["version"] = 1;
-    out["partitions"] = Json::Value(Json::arrayValue);
+net::awaitable<api::RebalancePlan> rebalance_answer(ApiParts& parts, const RebalancePlan& plan,
+                                                    std::string log_dir) {
+    api::RebalancePlan answer{
+        .remaining_metadata = api::if_any(co_await warn_about_log_dir(parts, log_dir)),
+        .later = static_cast<std::int64_t>(plan.later),
+        .bytes = plan.bytes,
+        .least_bytes = plan.bound,
+        .before = {plan.before.least, plan.before.most},
+        .after = {plan.after.least, plan.after.most},
+        .nodes = plan.nodes,
+        .held = plan.held.names,
+        .cordoned = plan.cordoned,
+        .refused = blocker_messages(plan.refused),
+        .warnings = blocker_messages(plan.warnings)};
     for (const auto& move : plan.moves) {
-        Json::Value entry;
-        entry["topic"] = move.topic;
-        entry["partition"] = move.partition;
-        entry["replicas"] = json_array(move.to);
-        out["partitions"].append(std::move(entry));
+        answer.partitions.push_back({move.topic, move.partition, {move.to.begin(), move.to.end()}});
     }
     for (const auto& move : plan.disk_moves) {
-        out["on_disks"].append(json_object({{"node", fmt::format("kafka-{}", move.broker)},
-                                            {"topic", move.topic},
-                                            {"partition", move.partition},
-                                            {"from", move.from},
-                                            {"to", move.to},
-                                            {"bytes", Json::Int64{move.bytes}}}));
+        answer.on_disks.edit().push_back({fmt::format("kafka-{}", move.broker), move.topic,
+                                          move.partition, move.from, move.to, move.bytes});
     }
     for (const auto& broker : plan.brokers) {
-        out["brokers"].append(
-            json_object({{"node", fmt::format("kafka-{}", broker.id)},
-                         {"before", load_value(broker.before, plan.knows_traffic)},
-                         {"after", load_value(broker.after, plan.knows_traffic)}}));
+        answer.brokers.edit().push_back({fmt::format("kafka-{}", broker.id),
+                                         load_message(broker.before, plan.knows_traffic),
+                                         load_message(broker.after, plan.knows_traffic)});
     }
-    out["later"] = count_value(plan.later);
-    out["bytes"] = Json::Int64{plan.bytes};
-    out["least_bytes"] = Json::Int64{plan.bound};
-    out["before"] = spread_value(plan.before);
-    out["after"] = spread_value(plan.after);
-    out["nodes"] = text_array(plan.nodes);
-    out["held"] = text_array(plan.held.names);
-    out["cordoned"] = text_array(plan.cordoned);
-    out["refused"] = blockers_value(plan.refused);
-    out["warnings"] = blockers_value(plan.warnings);
-    put_age(view, moment, out);
-    return out;
+    co_return with_age(*parts.view(), {parts.clock.steady(), parts.clock.wall()},
+                       std::move(answer));
 }
 
 Result<RebalanceOptions> read_rebalance_options(const Json::Value& root) {

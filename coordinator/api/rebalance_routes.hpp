@@ -18,7 +18,10 @@ constexpr std::size_t kLargestRebalance = std::size_t{4} << 20U;
 // Of a request's body, whose other members are those of all operations. Errors: invalid.
 Result<RebalanceOptions> read_rebalance_options(const Json::Value& root);
 
-Json::Value rebalance_answer(const RebalancePlan& plan, const ClusterView& view, Moment moment);
+// It has no preview. `log_dir` is the directory that the plan empties, if any.
+boost::asio::awaitable<api::RebalancePlan> rebalance_answer(ApiParts& parts,
+                                                            const RebalancePlan& plan,
+                                                            std::string log_dir);
 
 ApiOperation make_rebalance_plan_row(ApiParts& parts);
 

@@ -11,6 +11,7 @@
 #include "common/http/envelope.hpp"
 #include "coordinator/api/acl_observation_routes.hpp"
 #include "coordinator/api/admin_rows.hpp"
+#include "coordinator/api/api_row.hpp"
 #include "coordinator/api/client_load_routes.hpp"
 #include "coordinator/api/document_routes.hpp"
 #include "coordinator/api/log_routes.hpp"
@@ -82,9 +83,9 @@ net::awaitable<Response> get_health(ApiParts& parts, Request request) {
     auto answer = health_answer(
         *view, now_of(parts),
         operation_health(parts.operations.book().active(), parts.operations.last_step()));
-    answer["coordinator_version"] = parts.version;
-    answer["coordinator_sha256"] = parts.sha256;
-    co_return http::json_response(answer);
+    answer.coordinator_version = parts.version;
+    answer.coordinator_sha256 = parts.sha256;
+    co_return message_response(answer);
 }
 
 http::Handler over_view(ApiParts& parts, OfView answer) {
@@ -100,7 +101,7 @@ Response get_topics(const ClusterView& view, Moment moment, const Request& reque
         const auto lack = missing_facts(view).front();
         return http::error_response(503, lack.code, lack.message);
     }
-    return http::json_response(
+    return message_response(
         topics_answer(view, moment,
                       {.under_replicated = flag(request, "under_replicated"),
                        .at_min_isr = flag(request, "at_min_isr"),
@@ -139,7 +140,7 @@ net::awaitable<Response> post_departure(ApiParts& parts, Request request) {
         co_return *std::move(refused);
     }
     const auto moment = now_of(parts);
-    co_return http::json_response(may_stop_answer(
+    co_return message_response(may_stop_answer(
         *view, moment, parts.departures.ask(*view, request.peer.name, moment.steady)));
 }
 
@@ -170,9 +171,7 @@ net::awaitable<Response> get_birth(ApiParts& parts, Request request) {
     if (!birth) {
         co_return http::error_response(birth.error());
     }
-    Json::Value out;
-    out["birth"] = *birth;
-    co_return http::json_response(out);
+    co_return message_response(api::Birth{*birth});
 }
 
 net::awaitable<Response> post_roll_plan(ApiParts& parts, Request request) {
@@ -190,10 +189,10 @@ net::awaitable<Response> post_roll_plan(ApiParts& parts, Request request) {
         co_return no_view();
     }
     auto answer = plan_answer(*view, now_of(parts), *options, *upgrade);
-    auto preview = roll_preview(answer);
+    auto& preview = answer.preview.edit() = roll_preview(answer);
     add_obstacles(parts, asked_by(request.peer, {.kind = OperationKind::roll, .options = *options}),
                   request.body, preview);
-    co_return preview_response(preview, std::move(answer));
+    co_return message_response(answer);
 }
 
 net::awaitable<Response> post_login_link(ApiParts& parts, Request request) {
@@ -401,7 +400,7 @@ std::vector<ApiOperation> make_api_operations(ApiParts& parts) {
         get_view(
             parts, "/v1/cluster",
             [](const ClusterView& view, Moment moment, const Request& /*request*/) {
-                return http::json_response(cluster_answer(view, moment));
+                return message_response(cluster_answer(view, moment));
             },
             "getCluster",
             "Returns a summary of the cluster: brokers, quorum, topics and partition counts",
@@ -410,7 +409,7 @@ std::vector<ApiOperation> make_api_operations(ApiParts& parts) {
         get_view(
             parts, "/v1/nodes",
             [](const ClusterView& view, Moment moment, const Request& /*request*/) {
-                return http::json_response(nodes_answer(view, moment));
+                return message_response(nodes_answer(view, moment));
             },
             "listNodes",
             "Lists brokers, controllers and ZooKeeper servers with their last reported state",

@@ -22,37 +22,12 @@
 #include "coordinator/reconcile/gate/rebalance_gate.hpp"
 #include "coordinator/reconcile/gate/staged_gate.hpp"
 #include "coordinator/reconcile/reconcile.hpp"
+#include "coordinator/reconcile/replace_stages.hpp"
 
 namespace ballast::coordinator {
 namespace {
 
 namespace net = boost::asio;
-
-Json::Value staged_plan_value(OperationKind kind, const StagedPlan& plan, const Operation* other) {
-    constexpr std::array<const char*, 3> kControls{"coordinator", "bundles", "chart"};
-    const auto& [goal, details, refusal] = plan.prepared;
-    Json::Value out;
-    out["goal"] = to_json_value(goal);
-    out["details"] = details;
-    out["node_control"] = kControls.at(static_cast<std::size_t>(plan.control));
-    out["blocked_by"] = other == nullptr ? Json::Value() : Json::Value(other->id);
-    out["refusal"] = Json::Value();
-    out["stages"] = Json::arrayValue;
-    if (refusal) {
-        out["refusal"]["code"] = refusal->code.empty() ? "REFUSED" : refusal->code;
-        out["refusal"]["message"] = refusal->message;
-        out["refusal"]["option"] = advised_member(*refusal);
-        return out;
-    }
-    if (!plan.irreversible.empty()) {
-        out["irreversible"] = plan.irreversible;
-    }
-    for (const auto& stage : stages_of(kind, goal)) {
-        out["stages"].append(json_object(
-            {{"name", std::string(stage.name)}, {"summary", std::string(stage.summary)}}));
-    }
-    return out;
-}
 
 net::awaitable<http::Response> post_staged_plan(ApiParts& parts, http::Request request) {
     auto wanted = parse_operation_request(request.body);
@@ -61,17 +36,24 @@ net::awaitable<http::Response> post_staged_plan(ApiParts& parts, http::Request r
     }
     const auto kind = wanted->work.kind;
     if (!has_stages(kind)) {
-        co_return http::error_response(422, "INVALID", "/kind: must be " + kind_names(true));
+        co_return http::error_response(
+            422, "INVALID",
+            "/kind: must be " + kind_names(true) +
+                "; POST /v1/plan plans a roll, and docs/api.md names the other routes");
     }
     wanted->is_session = request.peer.is_session;
-    const auto answer = co_await staged_plan_answer(parts, *std::move(wanted), request.body);
-    co_return answer ? http::json_response(*answer) : refusal_response({.error = answer.error()});
+    auto answer = co_await staged_plan_answer(parts, *std::move(wanted), request.body);
+    if (!answer) {
+        co_return refusal_response({.error = answer.error()});
+    }
+    add_effects(answer->preview.edit(), guard::irreversible_effects(*answer->irreversible));
+    co_return message_response(*answer);
 }
 
 net::awaitable<void> add_migration(ApiParts& parts, MigrationGoal goal, Preview& preview) {
     const auto present = co_await parts.document();
     if (!present) {
-        preview.refuse(present.error());
+        add_objection(preview, present.error());
         co_return;
     }
     PreviewTable phases{{"Phase of the migration"}};
@@ -94,8 +76,13 @@ void add_purpose(OperationKind kind, const Goal& goal, Preview& preview) {
     if (kind == OperationKind::replace_node) {
         preview.object = goal.nodes.front();
         preview.summary.push_back(fmt::format(
-            "This replaces {} after it has lost a disk. It erases nothing: the node keeps what is "
-            "on its disks, and copies what is missing from the other nodes.",
+            fmt::runtime(
+                goal.step == kReplaceVote
+                    ? "{} is running and ready, so nothing is rebuilt. This only restores its "
+                      "place among the voters, if it has lost that with a disk."
+                    : "This replaces {} after it has lost a disk. It erases nothing: the node "
+                      "keeps what is "
+                      "on its disks, and copies what is missing from the other nodes."),
             preview.object));
     } else if (kind == OperationKind::empty_log_dir) {
         preview.object = "log directory " + goal.log_dir;
@@ -115,13 +102,20 @@ void add_purpose(OperationKind kind, const Goal& goal, Preview& preview) {
 
 }  // namespace
 
-net::awaitable<Result<Json::Value>> staged_plan_answer(ApiParts& parts, OperationRequest wanted,
-                                                       std::string body) {
+net::awaitable<Result<api::StagedPlan>> staged_plan_answer(ApiParts& parts, OperationRequest wanted,
+                                                           std::string body) {
     const auto kind = wanted.work.kind;
-    CO_TRY(const auto plan, co_await plan_staged(parts, wanted, body));
-    const auto& goal = plan.prepared.goal;
+    CO_TRY(auto plan, co_await plan_staged(parts, wanted, body));
+    auto& goal = plan.prepared.goal;
+    goal.configures = !wanted.rest.configuration.empty();
     wanted.staged = Staged{.goal = goal, .stages = {}};
-    auto answer = staged_plan_value(kind, plan, parts.operations.book().obstacle_to(wanted));
+    constexpr std::array<const char*, 3> kControls{"coordinator", "bundles", "chart"};
+    auto answer = plan_message(kind, plan.prepared);
+    answer.node_control = kControls.at(static_cast<std::size_t>(plan.control));
+    if (const auto* const other = parts.operations.book().obstacle_to(wanted)) {
+        answer.blocked_by = other->id;
+    }
+    answer.irreversible = api::if_any(plan.prepared.refusal ? "" : plan.irreversible);
     auto preview = staged_preview(answer);
     if (!plan.prepared.refusal) {
         add_purpose(kind, goal, preview);
@@ -131,16 +125,11 @@ net::awaitable<Result<Json::Value>> staged_plan_answer(ApiParts& parts, Operatio
         }
     }
     if (plan.moves && !plan.prepared.refusal) {
-        auto moves = rebalance_answer(*plan.moves, *parts.view(),
-                                      {parts.clock.steady(), parts.clock.wall()});
-        if (const auto remaining = co_await warn_about_log_dir(parts, goal.log_dir);
-            !remaining.empty()) {
-            moves["remaining_metadata"] = remaining;
-        }
-        preview.append(rebalance_preview(moves));
+        add_part(preview,
+                 rebalance_preview(co_await rebalance_answer(parts, *plan.moves, goal.log_dir)));
     }
     add_obstacles(parts, wanted, body, preview);
-    answer["preview"] = to_json_value(preview);
+    answer.preview = std::move(preview);
     co_return answer;
 }
 
@@ -149,7 +138,7 @@ ApiOperation make_staged_plan_row(ApiParts& parts) {
                        "Plans an operation that has stages, such as scaling, without starting it",
                        "StagedPlan");
     row.route.only_reads = true;
-    row.body = "OperationRequest";
+    row.body = "StagedRequest";
     row.refusals = {409, 502};
     return row;
 }

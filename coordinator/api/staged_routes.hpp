@@ -9,10 +9,10 @@
 
 namespace ballast::coordinator {
 
-// The answer of that row, for the request in `body`.
-boost::asio::awaitable<Result<Json::Value>> staged_plan_answer(ApiParts& parts,
-                                                               OperationRequest wanted,
-                                                               std::string body);
+// The answer of that row, for the request in `body`. Its preview lacks what cannot be undone.
+boost::asio::awaitable<Result<api::StagedPlan>> staged_plan_answer(ApiParts& parts,
+                                                                   OperationRequest wanted,
+                                                                   std::string body);
 
 ApiOperation make_staged_plan_row(ApiParts& parts);
 

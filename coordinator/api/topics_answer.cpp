@@ -19,23 +19,21 @@ bool is_wanted(const TopicQuery& query, const PartitionCounts& counts) {
            (query.unavailable && counts.offline > 0);
 }
 
-Json::Value topic_value(const TopicEntry& topic, const TopicCounts& counts) {
-    Json::Value out;
-    out["name"] = topic.name;
-    out["internal"] = topic.internal;
-    out["partitions"] = count_value(counts.partitions.total);
-    out["min_isr"] = counts.min_isr ? Json::Value(*counts.min_isr) : Json::Value();
-    out["replication_factor"] = count_value(counts.replication_factor);
-    out["under_replicated"] = count_value(counts.partitions.under_replicated);
-    out["at_min_isr"] = count_value(counts.partitions.at_min_isr);
-    out["under_min_isr"] = count_value(counts.partitions.under_min_isr);
-    out["offline"] = count_value(counts.partitions.offline);
-    return out;
+api::Topic topic_message(const TopicEntry& topic, const TopicCounts& counts) {
+    return {.name = topic.name,
+            .internal = topic.internal,
+            .partitions = as_count(counts.partitions.total),
+            .min_isr = counts.min_isr,
+            .replication_factor = as_count(counts.replication_factor),
+            .under_replicated = as_count(counts.partitions.under_replicated),
+            .at_min_isr = as_count(counts.partitions.at_min_isr),
+            .under_min_isr = as_count(counts.partitions.under_min_isr),
+            .offline = as_count(counts.partitions.offline)};
 }
 
 }  // namespace
 
-Json::Value topics_answer(const ClusterView& view, Moment moment, const TopicQuery& query) {
+api::Topics topics_answer(const ClusterView& view, Moment moment, const TopicQuery& query) {
     const auto& table = view.kafka.partitions;
     std::vector<const TopicEntry*> topics;
     for (const auto& topic : table.topics()) {
@@ -46,22 +44,19 @@ Json::Value topics_answer(const ClusterView& view, Moment moment, const TopicQue
     std::ranges::sort(topics, {}, &TopicEntry::name);
     const auto registered = registered_brokers(view.kafka);
     const MinIsr min_isr(view.kafka);
-    Json::Value out;
-    put_age(view, moment, out);
-    out["topics"] = Json::Value(Json::arrayValue);
-    out["next"] = Json::Value();
+    api::Topics out;
     for (const auto* topic : topics) {
         const auto counts = count_topic(table, *topic, min_isr, registered);
         if (!is_wanted(query, counts.partitions)) {
             continue;
         }
-        if (out["topics"].size() == query.limit) {
-            out["next"] = out["topics"][out["topics"].size() - 1]["name"];
+        if (out.topics.size() == query.limit) {
+            out.next = out.topics.back().name;
             break;
         }
-        out["topics"].append(topic_value(*topic, counts));
+        out.topics.push_back(topic_message(*topic, counts));
     }
-    return out;
+    return with_age(view, moment, std::move(out));
 }
 
 }  // namespace ballast::coordinator

@@ -130,7 +130,7 @@ UsageAnswer get_group_usage(ApiParts& parts, http::Request request) {
     if (!page) {
         co_return http::error_response(page.error());
     }
-    (*page)["age_seconds"] = seconds_since(reading.taken, now.steady);
+    (*page)["age_seconds"] = or_null(seconds_since(reading.taken, now.steady));
     (*page)["warnings"] = text_array(reading.warnings);
     co_return http::json_response(*page);
 }

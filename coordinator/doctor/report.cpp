@@ -1,6 +1,7 @@
 #include "coordinator/doctor/report.hpp"
 
 #include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 #include "coordinator/api/answers.hpp"
 #include "coordinator/api/json_parts.hpp"
 #include "coordinator/plan/evidence.hpp"
@@ -31,9 +32,9 @@ Json::Value node_row(const ClusterView& view, const NodeView& node) {
     out["id"] = node.id;
     out["host"] = node.address;
     out["state"] = node.heard ? node.state : "UNREACHABLE";
-    out["version"] = text_or_null(node.version);
+    out["version"] = node.version.empty() ? Json::Value() : Json::Value(node.version);
     out["may_stop"] = std::string(to_string(may.answer));
-    out["blockers"] = blockers_value(may.blockers);
+    out["blockers"] = json_array(blocker_messages(may.blockers), api::write<api::Blocker>);
     return out;
 }
 Json::Value broker_rows(const AuditFacts& facts) {
@@ -95,7 +96,7 @@ Json::Value doctor_report(const AuditFacts& facts) {
                                                                            : "static KRaft";
     out["topics"] = count_value(view.kafka.partitions.topics().size());
     out["partitions"] = count_value(view.kafka.partitions.partitions());
-    out["health"] = health_answer(view, moment);
+    out["health"] = api::write(health_answer(view, moment));
     out["brokers"] = broker_rows(facts);
     out["controllers"] = Json::arrayValue;
     for (const auto* const node : nodes_of(view, Role::controller)) {
@@ -104,7 +105,7 @@ Json::Value doctor_report(const AuditFacts& facts) {
     }
     out["features"] = features_value(facts.features);
     out["upgrade_target"] = facts.target;
-    out["roll_plan"] = plan_answer(view, moment, {});
+    out["roll_plan"] = api::write(plan_answer(view, moment, {}));
     out["balance"] = balance_summary(facts);
     out["groups"] = Json::arrayValue;
     for (const auto& group : facts.groups) {

@@ -62,7 +62,8 @@ class AclEffects {
                             .key = describe_acl(acl),
                             .to = outcome,
                             .message = std::move(message),
-                            .asks = true,
+                            .asks = Risk::lockout,
+                            .is_intended = kind == EffectKind::locks_clients_out,
                             .principal = acl.principal});
     }
 
@@ -218,7 +219,8 @@ Effects effects_of(const UserChange& change) {
              .message = removes          ? "its clients lose their access"
                         : change.revokes ? "clients with its earlier credentials lose their access"
                                          : "clients with its old password can no longer log in",
-             .asks = removes}};
+             .asks = removes ? Risk::lockout : Risk::none,
+             .is_intended = removes}};
 }
 
 }  // namespace ballast::guard

@@ -5,7 +5,9 @@
 #include <algorithm>
 #include <array>
 
+#include "common/base/collect.hpp"
 #include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/guard/acl_checks.hpp"
 #include "coordinator/inventory/inventory_json.hpp"
@@ -161,9 +163,23 @@ std::string describe_acl(const Acl& acl) {
                        acl.host == kAnyHost ? "any host" : acl.host);
 }
 
+std::vector<api::Acl> acl_messages(const std::vector<Acl>& acls) {
+    return to_vector(std::set<Acl>(acls.begin(), acls.end()), [](const Acl& acl) {
+        const auto word = [](AclPart part, std::int8_t code) {
+            return std::string(acl_word(part, code));
+        };
+        return api::Acl{.principal = acl.principal,
+                        .permission = word(AclPart::permission, acl.permission),
+                        .operation = word(AclPart::operation, acl.operation),
+                        .resource = word(AclPart::resource, acl.resource),
+                        .name = acl.name,
+                        .pattern = word(AclPart::pattern, acl.pattern),
+                        .host = acl.host};
+    });
+}
+
 Json::Value acls_json(const std::vector<Acl>& acls) {
-    const coordinator::Inventory inventory{.acls = std::set<Acl>(acls.begin(), acls.end())};
-    return coordinator::to_json_value(inventory)["acls"];
+    return json_array(acl_messages(acls), api::write<api::Acl>);
 }
 
 Result<std::vector<Acl>> acls_from_json(const Json::Value& acls) {

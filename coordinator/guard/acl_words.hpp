@@ -8,6 +8,7 @@
 
 #include "common/base/result.hpp"
 #include "common/kafka/acls.hpp"
+#include "coordinator/contract/messages.hpp"
 
 namespace ballast {
 
@@ -37,6 +38,7 @@ std::vector<kafka::Acl> filter_acls(std::vector<kafka::Acl> acls, const AclOptio
 std::string describe_acl(const kafka::Acl& acl);
 
 // An array in the format of `ballast export`.
+std::vector<api::Acl> acl_messages(const std::vector<kafka::Acl>& acls);
 Json::Value acls_json(const std::vector<kafka::Acl>& acls);
 
 // Reads that format. The result is sorted and has no duplicates. Errors: invalid.

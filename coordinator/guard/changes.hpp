@@ -35,8 +35,9 @@ struct Truncation {
 
 struct SettingChange {
     std::string name;
-    std::string from;               // The effective value. It is empty if it is unknown.
-    std::optional<std::string> to;  // Without a value, the default applies again.
+    std::string from;                          // The effective value. It is empty if it is unknown.
+    std::optional<std::string> to;             // Without a value, the default applies again.
+    std::optional<std::string> fallback = {};  // This is that default, if it is known.
 };
 
 // A partition that has a leader, and replicas that are not in sync.

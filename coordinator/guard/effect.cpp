@@ -7,27 +7,25 @@
 #include <iterator>
 #include <utility>
 
+#include <map>
 #include "common/base/bytes.hpp"
+#include "common/base/collect.hpp"
+#include "common/base/first_few.hpp"
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::guard {
 namespace {
 
-bool is_covered(const Effect& effect, const Consent& consent) {
-    if (!effect.needs_consent()) {
-        return true;
-    }
-    const bool is_named = consent.effects.contains(effect.id());
-    return effect.kind == EffectKind::weakens_security
-               ? !consent.is_session && (consent.less_security || is_named)
-               : consent.loss || is_named;
-}
+// In the order of the risks.
+constexpr std::array kConsents{&Consent::loss,        &Consent::less_security,
+                               &Consent::unavailable, &Consent::client_errors,
+                               &Consent::lockout,     &Consent::irreversible};
+static_assert(kConsents.size() == kRisks.size());
 
-const char* how_to_confirm(const Effect& effect, const Consent& consent) {
-    if (effect.kind == EffectKind::weakens_security) {
-        return "to accept that, confirm it with {accept_effects} after a preview";
-    }
-    return consent.effects.empty() ? "to change it anyway, use {accept_loss}"
-                                   : "it has changed since the preview, so review the change again";
+bool excludes_sessions(const Effect& effect) {
+    return effect.refuses_session ||
+           (effect.needs_consent() && row_of(effect.risk()).excludes_sessions);
 }
 
 std::unexpected<Error> refuse_session(std::string_view action) {
@@ -52,35 +50,114 @@ std::string Effect::id() const {
         .substr(0, kDigits);
 }
 
+Risk Effect::risk() const {
+    return kind == EffectKind::loses_records      ? Risk::loss
+           : kind == EffectKind::weakens_security ? Risk::less_security
+                                                  : asks;
+}
+
+std::string Effect::description() const {
+    if (kind != EffectKind::loses_records || object.empty()) {
+        return message;
+    }
+    return fmt::format("{}{}: {}", object, is_intended || key == kDeletion ? "" : ", " + key,
+                       message);
+}
+
+Consent Consent::to_everything() {
+    Consent consent;
+    for (const auto& row : kRisks) {
+        consent.give(row.risk);
+    }
+    return consent;
+}
+
+void Consent::give(Risk risk) {
+    this->*kConsents.at(std::to_underlying(risk)) = true;
+}
+
+bool Consent::has(Risk risk) const {
+    return risk != Risk::none && this->*kConsents.at(std::to_underlying(risk));
+}
+
+bool Consent::covers(const Effect& effect) const {
+    return !(is_session && excludes_sessions(effect)) &&
+           (has(effect.risk()) || (effect.is_intended && irreversible) ||
+            effects.contains(effect.id()));
+}
+
+Result<Consent> read_consent(const Json::Value& request) {
+    const JsonView view(request);
+    TRY(const auto effects, view.strings("accept_effects"));
+    Consent consent{.effects = {effects.begin(), effects.end()}};
+    for (const auto& row : kRisks) {
+        TRY(consent.*kConsents.at(std::to_underlying(row.risk)),
+            view.boolean_or(row.member, false));
+    }
+    return consent;
+}
+
+Effects irreversible_effects(std::string message) {
+    if (message.empty()) {
+        return {};
+    }
+    return {{.key = message, .message = std::move(message), .asks = Risk::irreversible}};
+}
+
 Effects unconfirmed(const Effects& effects, const Consent& consent) {
     Effects open;
-    std::ranges::copy_if(effects, std::back_inserter(open),
-                         [&](const Effect& effect) { return !is_covered(effect, consent); });
+    std::ranges::copy_if(effects, std::back_inserter(open), [&](const Effect& effect) {
+        return effect.needs_consent() && !consent.covers(effect);
+    });
     return open;
 }
 
-Result<void> check_consent(const Effects& effects, const Consent& consent) {
-    if (const auto refused = std::ranges::find_if(effects, &Effect::refuses_session);
+Result<void> check_risks(const Effects& effects, const Consent& consent) {
+    constexpr std::size_t kMostShown = 5;
+    if (const auto refused = std::ranges::find_if(effects, excludes_sessions);
         consent.is_session && refused != effects.end()) {
-        return refuse_session("weaken security (" + refused->message + ")");
+        return refuse_session(fmt::format("{} ({})",
+                                          refused->risk() == Risk::unavailable
+                                              ? "allow unavailable partitions"
+                                              : "weaken security",
+                                          refused->message));
     }
-    const auto open = unconfirmed(effects, consent);
-    if (open.empty()) {
+    std::map<Risk, std::vector<std::string>> missing;
+    std::set<Risk> advised;
+    for (const auto& effect : unconfirmed(effects, consent)) {
+        auto& lines = missing[effect.risk()];
+        if (auto line = effect.description(); lines.empty() || lines.back() != line) {
+            lines.push_back(std::move(line));
+        }
+        advised.insert(effect.is_intended ? Risk::irreversible : effect.risk());
+    }
+    if (missing.empty()) {
         return {};
     }
-    const auto& first = open.front();
-    if (consent.is_session && first.kind == EffectKind::weakens_security) {
-        return refuse_session("weaken security (" + first.message + ")");
-    }
-    const bool loses = first.kind == EffectKind::loses_records;
+    const auto harms = to_vector(missing, [](const auto& one) {
+        return fmt::format("{} ({})", row_of(one.first).harm, first_few(one.second, kMostShown));
+    });
+    const auto members =
+        to_vector(advised, [](Risk risk) { return fmt::format("{{{}}}", row_of(risk).member); });
     return std::unexpected(
         Error{.kind = ErrorKind::refused,
-              .message = fmt::format(
-                  "not confirmed: {} was not changed, because {}", first.object,
-                  loses ? fmt::format("this may lose records ({}: {})", first.key, first.message)
-                        : first.message),
-              .code = "NOT_CONFIRMED",
-              .advice = how_to_confirm(first, consent)});
+              .message = "this change " + join(harms, ", and "),
+              .code = row_of(missing.begin()->first).code,
+              .advice = fmt::format(
+                  "{}to go ahead anyway, use {}",
+                  consent.effects.empty()
+                      ? ""
+                      : "the confirmed preview does not cover that, so review the change again; ",
+                  join(members, " and "))});
+}
+
+Result<void> check_consent(const Effects& effects, const Consent& consent) {
+    auto checked = check_risks(effects, consent);
+    if (!checked && !checked.error().advice.empty()) {
+        checked.error().message.insert(0, "not confirmed: nothing was changed, because ");
+        checked.error().code = "NOT_CONFIRMED";
+    }
+    return checked;
 }
 
 Result<void> check_session_limits(const OperationRisks& risks) {

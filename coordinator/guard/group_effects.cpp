@@ -13,12 +13,13 @@ Effects effects_of(const OffsetChange& change) {
     return {{.kind = EffectKind::loses_records,
              .object = "group " + change.group,
              .key = "offsets",
-             .message = "the group skips " + counted(change.skipped_records, "record")}};
+             .message = "the group skips " + counted(change.skipped_records, "record"),
+             .is_intended = true}};
 }
 
 Effects effects_of(const GroupChange& change) {
     Effects effects;
-    for (const auto& [name, from, to] : change.settings) {
+    for (const auto& [name, from, to, fallback] : change.settings) {
         if (const auto risk = setting_risk(name, from, to); !risk.empty()) {
             effects.push_back({.kind = EffectKind::loses_records,
                                .object = "group " + change.group,
@@ -36,7 +37,8 @@ Effects effects_of(const GroupDeletion& change) {
     return {{.kind = EffectKind::loses_records,
              .object = "group " + change.group,
              .key = kDeletion,
-             .message = "its committed offsets are deleted"}};
+             .message = "its committed offsets are deleted",
+             .is_intended = true}};
 }
 
 }  // namespace ballast::guard

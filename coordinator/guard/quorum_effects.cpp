@@ -15,7 +15,8 @@ Effects effects_of(const QuorumRecovery& change) {
              .message = fmt::format("any metadata change from offset {} on is lost, such as a "
                                     "topic, an ACL, a password or a change of an ISR, and so are "
                                     "acknowledged records that only the lost brokers had",
-                                    change.offset)}};
+                                    change.offset),
+             .is_intended = true}};
 }
 
 Effects effects_of(const ReturnAfterRecovery& change) {

@@ -46,6 +46,9 @@ Result<kafka::AlterClientQuotas> quota_request(const QuotaSetOptions& options) {
                                     word));
         }
         const auto name = word.substr(0, equals);
+        if (!name.ends_with("_byte_rate") && (value.ends_with("B/s") || value.ends_with('B'))) {
+            return fail(ErrorKind::invalid, fmt::format("{}: this quota is not in bytes", word));
+        }
         if (std::ranges::find(request.changes, name, &kafka::QuotaChange::name) !=
             request.changes.end()) {
             return fail(ErrorKind::invalid, fmt::format("the quota {} is given twice", name));

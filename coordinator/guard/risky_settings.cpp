@@ -58,7 +58,8 @@ struct RiskySetting {
     const char* broker_default = nullptr;
 };
 
-constexpr std::string_view kExpires = "records older than that are deleted within minutes";
+constexpr std::string_view kExpires =
+    "records older than that are deleted, each segment once its newest record has expired";
 constexpr std::string_view kCompactsSooner =
     "compaction removes the earlier records of a key sooner";
 constexpr std::string_view kDropsRemote = "the records in tiered storage can be deleted";

@@ -21,9 +21,10 @@ Effect with_outcome(Effect effect, EffectKind kind, std::string message) {
 
 // Kafka caps the minimum at the number of replicas, so only a lagging partition can fall below it.
 // Returns an empty text if none does. An unknown value counts as the worst one.
-std::string why_writes_fail(const Effect& about, const std::vector<LaggingPartition>& lagging) {
-    const auto from = parse_integer(about.from).value_or(1);
-    const auto to = parse_integer(about.to);
+std::string why_writes_fail(const std::string& before, const std::string& after,
+                            const std::vector<LaggingPartition>& lagging) {
+    const auto from = parse_integer(before).value_or(1);
+    const auto to = parse_integer(canonical_setting(after));
     const auto is_blocked = [&](const LaggingPartition& partition) {
         return partition.in_sync >= from && (!to || partition.in_sync < *to);
     };
@@ -62,9 +63,11 @@ void add_setting_effects(Effects& effects, Effect about, const SettingChange& se
                          "Kafka clears the eligible leader replicas of the offline partitions, "
                          "which may then need an unclean leader election"));
     }
-    if (auto why = why_writes_fail(about, lagging); setting.name == kMinIsrKey && !why.empty()) {
+    const auto next = setting.to ? setting.to : setting.fallback;
+    if (auto why = why_writes_fail(about.from, next.value_or(""), lagging);
+        setting.name == kMinIsrKey && !why.empty()) {
         effects.push_back(with_outcome(about, EffectKind::locks_clients_out, std::move(why)));
-        effects.back().asks = true;
+        effects.back().asks = Risk::unavailable;
     }
     if (coordinator::is_throttle(setting.name)) {
         effects.push_back(with_outcome(
@@ -76,10 +79,10 @@ void add_setting_effects(Effects& effects, Effect about, const SettingChange& se
         effects.push_back(with_outcome(about, EffectKind::warning,
                                        fmt::format("{} of {}: {}", about.key, about.object, why)));
     }
-    if (const auto risk = setting_risk(setting.name, setting.from, setting.to); !risk.empty()) {
+    if (const auto risk = setting_risk(setting.name, setting.from, next); !risk.empty()) {
         effects.push_back(with_outcome(
             about, EffectKind::loses_records,
-            fmt::format("{}{}", setting.to ? "" : "the broker default is unknown; if it is lower, ",
+            fmt::format("{}{}", next ? "" : "the broker default is unknown; if it is lower, ",
                         risk)));
     }
 }
@@ -103,7 +106,8 @@ Effects effects_of(const TopicDeletion& change) {
              .object_id = change.id.text(),
              .key = kDeletion,
              .to = change.topic,
-             .message = "all its records are deleted"}};
+             .message = "all its records are deleted",
+             .is_intended = true}};
 }
 
 // The old log start offsets are not part of the effect, because retention keeps advancing them.
@@ -120,7 +124,8 @@ Effects effects_of(const Truncation& change) {
              .object_id = change.id.text(),
              .key = "truncate",
              .to = std::move(offsets),
-             .message = "the records before the given offsets are deleted"}};
+             .message = "the records before the given offsets are deleted",
+             .is_intended = true}};
 }
 
 Effects effects_of(const TopicChange& change) {
@@ -129,7 +134,7 @@ Effects effects_of(const TopicChange& change) {
     if (change.adds_partitions()) {
         auto& effect = effects.emplace_back(about);
         effect.key = kPartitions;
-        effect.asks = change.is_imported || change.is_compacted;
+        effect.asks = change.is_imported || change.is_compacted ? Risk::irreversible : Risk::none;
         effect.from = std::to_string(change.partitions_from);
         effect.to = std::to_string(change.partitions_to);
         effect.message =
@@ -145,7 +150,8 @@ Effects effects_of(const TopicChange& change) {
                             "discards its state",
                             change.stateful_readers));
             fails.key = "streams";
-            fails.asks = true;
+            fails.asks = Risk::client_errors;
+            fails.is_intended = true;
             effects.push_back(std::move(fails));
         }
     }
@@ -173,7 +179,8 @@ Effects effects_of(const ReplicationChange& change) {
              .key = kReplicas,
              .from = std::to_string(change.from),
              .to = std::to_string(change.to),
-             .message = "fewer replicas survive fewer failures"}};
+             .message = "fewer replicas survive fewer failures",
+             .is_intended = true}};
 }
 
 Effects effects_of(const BrokerChange& change) {

@@ -93,6 +93,12 @@ void Operation::tell(WallTime at, std::string text) {
     }
 }
 
+bool holds_new_topics(const Operation& operation) {
+    const auto* const stage = operation.staged ? operation.staged->current() : nullptr;
+    return operation.rest.has_declarations && !is_over(operation.state) && stage != nullptr &&
+           operation.staged->goal.role == Role::kafka && stage->name != "rebalance";
+}
+
 bool must_be_kept(const Operation& operation) {
     return !is_over(operation.state) || has_left_overrides(operation) ||
            (row_of(operation.work.kind).runs_in_background &&

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <deque>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -55,11 +56,9 @@ struct DocumentStep {
 struct NewDocument {
     std::string revision;
     std::string text;
-    std::string before;                  // that it takes the place of
-    bool accepts_loss = false;           // of records; of the request alone
-    bool accepts_less_security = false;  // likewise
-    int against = 0;                     // the revision that it was made of; likewise
-    BrokerSettings settings = {};        // that brokers take while they run
+    std::string before;            // that it takes the place of
+    int against = 0;               // the revision that it was made of; of the request alone
+    BrokerSettings settings = {};  // that brokers take while they run
     // Where it comes in steps: the revision and the text are those of the step under way.
     int step = 1;
     std::string what = {};                 // changes with it
@@ -151,6 +150,20 @@ struct Handover {
     bool operator==(const Handover&) const = default;
 };
 
+// The other parts of the file that started an operation. With them in the journal, all of that file
+// is applied although the client or the coordinator has died.
+struct RestOfFile {
+    // A stage of a scaling applies this configuration, with the consent to these effects.
+    std::string configuration = {};
+    std::set<std::string> accepted = {};
+    bool has_declarations = false;
+    // These are their text until it is stored, and the digest of what they replace.
+    std::optional<std::string> declarations = {};
+    std::string replaced = {};
+
+    bool operator==(const RestOfFile&) const = default;
+};
+
 struct Operation {
     static constexpr std::size_t kHistory = 200;
 
@@ -182,10 +195,14 @@ struct Operation {
     Handover handover = {};
     std::string subject = {};  // as in its request
     ClientCheck clients = {};
+    RestOfFile rest = {};
 
     void tell(WallTime at, std::string text);
     bool operator==(const Operation&) const = default;
 };
+
+// Whether the declared topics of its file still have to wait for the brokers of that file.
+bool holds_new_topics(const Operation& operation);
 
 // No journal may drop it, because it has not ended, or has left replica orders or overrides.
 bool must_be_kept(const Operation& operation);

@@ -1,6 +1,6 @@
 ballast_library(coordinator_plan
   SOURCES ensemble.cpp evidence.cpp finding.cpp held_replicas.cpp
-    changes/birth.cpp changes/change_gate.cpp changes/controller_switch.cpp
+    changes/birth.cpp changes/change_gate.cpp changes/client_effects.cpp changes/controller_switch.cpp
     changes/document_change.cpp changes/document_steps.cpp changes/generations.cpp
     changes/migration.cpp changes/outdated_clients.cpp changes/revision_text.cpp
     changes/security_change.cpp changes/settings_trial.cpp changes/stale_revision.cpp

@@ -1,164 +1,129 @@
 // The previews of changes to topics, groups, ACLs and quotas.
 #include <fmt/format.h>
-#include <json/value.h>
 
 #include <algorithm>
-#include <cstdlib>
-#include <ranges>
-#include <set>
 #include <tuple>
-#include <utility>
 
 #include "common/base/collect.hpp"
 #include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
 #include "coordinator/guard/acl_words.hpp"
-#include "coordinator/guard/effect.hpp"
 #include "coordinator/guard/quota_words.hpp"
 #include "coordinator/preview/plan_previews.hpp"
 
 namespace ballast {
 namespace {
 
-Preview with_warnings(std::string object, const Json::Value& plan) {
-    return {.object = std::move(object),
-            .warnings = to_vector(plan["warnings"], &Json::Value::asString)};
-}
+using ResetMove = api::GroupResetPartition;
 
 // Positive for records that are skipped, and negative for those that are read again.
-std::int64_t distance_of(const Json::Value& move) {
-    const auto& from = move.isMember("from_in_log") ? move["from_in_log"] : move["from"];
-    return from.isNull() ? 0 : move["to"].asInt64() - from.asInt64();
+std::int64_t distance_of(const ResetMove& move) {
+    const auto& from = move.from_in_log.is_set() ? move.from_in_log : move.from;
+    return from.is_set() ? move.to - *from : 0;
 }
 
-std::string effect_of_move(const Json::Value& move) {
-    if (move["from"].isNull()) {
+bool changes_offset(const ResetMove& move) {
+    return move.from.optional() != move.to;
+}
+
+std::string effect_of_move(const ResetMove& move) {
+    if (!move.from.is_set()) {
         return "gets its first offset";
     }
     const auto distance = distance_of(move);
     auto effect = distance > 0   ? fmt::format("skips {}", distance)
                   : distance < 0 ? fmt::format("reads {} again", -distance)
                                  : "none";
-    if (move.isMember("from_in_log")) {
-        effect += move["from"].asInt64() < move["from_in_log"].asInt64()
-                      ? "; committed offset is below the log start"
-                      : "; committed offset is past the log end";
+    if (move.from_in_log.is_set()) {
+        effect += *move.from < *move.from_in_log ? "; committed offset is below the log start"
+                                                 : "; committed offset is past the log end";
     }
     return effect;
 }
 
-PreviewTable move_table(const Json::Value& moves) {
-    auto ordered = to_vector(std::views::iota(Json::ArrayIndex{0}, moves.size()));
-    const auto ranks = to_vector(moves, [](const Json::Value& move) {
-        const auto distance = distance_of(move);
-        return std::tuple(distance <= 0, -std::abs(distance), move["from"] == move["to"]);
+PreviewTable move_table(const std::vector<ResetMove>& moves) {
+    auto ordered = to_vector(moves, [](const ResetMove& move) { return &move; });
+    std::ranges::sort(ordered, {}, [](const ResetMove* move) {
+        const auto distance = distance_of(*move);
+        return std::tuple(distance <= 0, -std::abs(distance), !changes_offset(*move), move);
     });
-    std::ranges::sort(ordered, {}, [&](auto index) { return std::pair(ranks[index], index); });
-    PreviewTable table{{"Topic", "Partition", "From", "To", "Effect"}};
-    for (const auto index : ordered) {
-        const auto& move = moves[index];
-        table.rows.push_back({move["topic"].asString(), move["partition"].asString(),
-                              move["from"].isNull() ? "-" : move["from"].asString(),
-                              move["to"].asString(), effect_of_move(move)});
-    }
-    return table;
+    return {{"Topic", "Partition", "From", "To", "Effect"},
+            to_vector(ordered, [](const ResetMove* move) {
+                return api::Names{move->topic, std::to_string(move->partition),
+                                  move->from.is_set() ? std::to_string(*move->from) : "-",
+                                  std::to_string(move->to), effect_of_move(*move)};
+            })};
 }
 
 }  // namespace
 
-std::string harm_to_confirm(const Json::Value& plan) {
-    const auto& effects = plan["effects"];
-    const bool blocks = std::ranges::any_of(effects, [](const Json::Value& effect) {
-        return effect["kind"] == "locks_clients_out" && effect["key"] == guard::kMinIsrKey;
-    });
-    if (!plan["losses"].empty()) {
-        return blocks ? "Records may be lost, and writes may fail." : "Records may be lost.";
-    }
-    if (blocks) {
-        return "Writes may fail.";
-    }
-    const bool asks = std::ranges::any_of(effects, [](const Json::Value& effect) {
-        return effect["kind"] != "weakens_security" && effect["needs_consent"].asBool();
-    });
-    return asks ? "This locks clients out, adds partitions or ends an override, as shown above."
-                : "";
-}
-
-Preview alteration_preview(const Json::Value& plan) {
-    const auto* const noun = plan.isMember("group") ? "group" : "topic";
-    auto preview = with_warnings(fmt::format("{} {}", noun, plan[noun].asString()), plan);
-    PreviewTable table{{"Setting", "Now", "Afterwards"}};
-    if (const auto& count = plan["partitions"]; count["from"] != count["to"]) {
-        table.rows.push_back({"partitions", count["from"].asString(), count["to"].asString()});
-    }
-    for (const auto& setting : plan["config"]) {
-        const auto name = setting["name"].asString();
-        const auto from = setting["from"].asString();
-        table.rows.push_back({name, from.empty() ? "not set" : setting_with_units(name, from),
-                              setting["to"].isNull()
-                                  ? "the broker default"
-                                  : setting_with_units(name, setting["to"].asString())});
-    }
-    if (table.rows.empty()) {
-        preview.refuse(Objection{"NOTHING_TO_DO", preview.object + " is unchanged"});
+Preview alteration_preview(std::string object, const guard::TopicChange& change) {
+    Preview preview{.object = std::move(object)};
+    if (change.is_empty()) {
+        add_objection(preview, Objection{"NOTHING_TO_DO", preview.object + " is unchanged"});
         return preview;
     }
-    preview.tables.push_back(std::move(table));
-    preview.losses = to_vector(plan["losses"], &Json::Value::asString);
-    preview.confirmation = harm_to_confirm(plan);
+    PreviewTable table{{"Setting", "Now", "Afterwards"}};
+    if (change.adds_partitions()) {
+        table.rows.push_back({"partitions", std::to_string(change.partitions_from),
+                              std::to_string(change.partitions_to)});
+    }
+    for (const auto& [name, from, to, fallback] : change.settings) {
+        table.rows.push_back({name, from.empty() ? "not set" : setting_with_units(name, from),
+                              to ? setting_with_units(name, *to)
+                              : fallback
+                                  ? "the broker default, " + setting_with_units(name, *fallback)
+                                  : "the broker default"});
+    }
+    add_table(preview, std::move(table));
     return preview;
 }
 
-Preview truncation_preview(const Json::Value& plan) {
-    auto preview = with_warnings("topic " + plan["topic"].asString(), plan);
-    if (plan["offsets"].empty()) {
-        preview.refuse(Objection{"NOTHING_TO_DO", preview.object + " has no records to delete"});
+Preview truncation_preview(const api::Truncation& plan) {
+    Preview preview{.object = "topic " + plan.topic, .warnings = plan.warnings};
+    if (plan.offsets.empty()) {
+        add_objection(preview,
+                      Objection{"NOTHING_TO_DO", preview.object + " has no records to delete"});
         return preview;
     }
     preview.summary.push_back(fmt::format(
-        "This deletes at most {} in {} of {}{}.", counted(plan["records"].asInt64(), "record"),
-        counted(plan["offsets"].size(), "partition"), plan["topic"].asString(),
-        plan["bytes"].isNull()
-            ? ""
-            : fmt::format(", about {} in all replicas", rounded_size(plan["bytes"].asInt64()))));
-    preview.notes = {"Records that arrive after this preview are kept.", plan["space"].asString()};
-    for (const auto& group : plan["groups"]) {
-        preview.losses.push_back(fmt::format("the group {} has not read up to {} of them",
-                                             group["name"].asString(), group["unread"].asInt64()));
+        "This deletes at most {} in {} of {}{}.", counted(plan.records, "record"),
+        counted(plan.offsets.size(), "partition"), plan.topic,
+        plan.bytes.is_set() ? fmt::format(", about {} in all replicas", rounded_size(*plan.bytes))
+                            : ""));
+    preview.notes = {"Records that arrive after this preview are kept.", plan.space};
+    for (const auto& [name, unread] : *plan.groups) {
+        preview.losses.push_back(
+            fmt::format("the group {} has not read up to {} of them", name, unread));
     }
-    if (const auto unchecked = plan["unchecked_records"].asInt64(); unchecked > 0) {
-        preview.require_confirmation(
-            fmt::format("The age of up to {} was not checked.", counted(unchecked, "record")));
+    if (*plan.unchecked_records > 0) {
+        preview.losses.push_back(fmt::format("the age of up to {} was not checked",
+                                             counted(*plan.unchecked_records, "record")));
     }
-    preview.require_confirmation("This cannot be undone.");
     return preview;
 }
 
-Preview reset_preview(const Json::Value& plan) {
-    auto preview = with_warnings("group " + plan["group"].asString(), plan);
-    const auto& moves = plan["partitions"];
+Preview reset_preview(const api::GroupReset& plan) {
+    Preview preview{.object = "group " + plan.group, .warnings = *plan.warnings};
+    const auto& moves = plan.partitions;
+    const auto changed = std::ranges::count_if(moves, changes_offset);
+    if (changed == 0) {
+        add_objection(preview,
+                      Objection{"NOTHING_TO_DO", preview.object + " already has these offsets"});
+        return preview;
+    }
     std::int64_t skipped = 0;
     std::int64_t repeated = 0;
-    std::int64_t skipping = 0;
-    std::int64_t changed = 0;
     for (const auto& move : moves) {
-        const auto distance = distance_of(move);
-        (distance < 0 ? repeated : skipped) += std::abs(distance);
-        skipping += distance > 0 ? 1 : 0;
-        changed += move["from"] != move["to"] ? 1 : 0;
+        (distance_of(move) < 0 ? repeated : skipped) += std::abs(distance_of(move));
     }
     preview.summary.push_back(
         fmt::format("This changes the offset in {} of {}. The group skips {}, and reads {} again.",
                     changed, counted(moves.size(), "partition"), counted(skipped, "record"),
                     counted(repeated, "record")));
-    preview.tables.push_back(move_table(moves));
-    if (skipped > 0) {
-        preview.losses.push_back(fmt::format("the group never reads {} in {}",
-                                             counted(skipped, "record"),
-                                             counted(skipping, "partition")));
-    }
-    if (const auto passed = plan["passed_over"].asInt64(); passed > 0) {
+    add_table(preview, move_table(moves));
+    if (const auto passed = *plan.passed_over; passed > 0) {
         preview.summary.push_back(
             fmt::format("It also starts after {} in partitions that have no committed offset.",
                         counted(passed, "record")));
@@ -166,55 +131,34 @@ Preview reset_preview(const Json::Value& plan) {
             "the group never reads up to {} in partitions that have no committed offset",
             counted(passed, "record")));
     }
-    preview.require_confirmation("This replaces the committed offsets.");
+    add_effects(preview, guard::irreversible_effects("this replaces the committed offsets"));
     return preview;
 }
 
-Preview group_deletion_preview(const Json::Value& plan) {
-    const auto group = plan["group"].asString();
-    return {.object = "group " + group,
-            .summary = {fmt::format("This deletes the group {} and its committed offsets in {}.",
-                                    group, counted(plan["partition_count"].asInt(), "partition"))},
-            .notes = {"Consumers that join it later start where their auto.offset.reset says."},
-            .confirmation = "This cannot be undone."};
-}
-
-Preview acl_preview(const Json::Value& plan) {
-    const bool creates = plan.isMember("created");
-    const auto acls =
-        acls_from_json(plan[creates ? "created" : "removed"]).value_or(std::vector<kafka::Acl>());
-    const auto principals = to_vector(to_set(acls, &kafka::Acl::principal));
-    auto preview = with_warnings(principals.size() == 1
-                                     ? "the ACLs of " + principals.front()
-                                     : "the ACLs of " + counted(principals.size(), "principal"),
-                                 plan);
-    preview.summary.push_back(
-        fmt::format("This {} {}.", creates ? "creates" : "removes", counted(acls.size(), "ACL")));
-    preview.tables.push_back(
-        {{"ACL"}, to_vector(acls, [](const auto& acl) { return std::vector{describe_acl(acl)}; })});
-    if (!harm_to_confirm(plan).empty()) {
-        preview.require_confirmation("Other clients may be locked out.");
-    }
-    if (std::ranges::any_of(plan["effects"], [](const Json::Value& effect) {
-            return effect["kind"] == "weakens_security";
-        })) {
-        preview.refuse(
-            Objection{"LESS_SECURITY", "this change weakens security", "accept_less_security"});
-    }
+Preview acl_preview(const guard::AclChange& change) {
+    const bool creates = !change.added.empty();
+    const auto& acls = creates ? change.added : change.removed;
+    const auto principals = to_set(acls, &kafka::Acl::principal);
+    Preview preview{.object = "the ACLs of " + (principals.size() == 1
+                                                    ? *principals.begin()
+                                                    : counted(principals.size(), "principal")),
+                    .summary = {fmt::format("This {} {}.", creates ? "creates" : "removes",
+                                            counted(acls.size(), "ACL"))}};
+    add_table(
+        preview,
+        {{"ACL"}, to_vector(acls, [](const auto& acl) { return api::Names{describe_acl(acl)}; })});
     return preview;
 }
 
-Preview quota_preview(const Json::Value& plan) {
-    auto preview = with_warnings("the quotas of " + describe_quota_entity(plan), plan);
-    PreviewTable table{{"Quota", "Limit on each broker"}};
-    for (const auto& name : plan["quotas"].getMemberNames()) {
-        const auto& value = plan["quotas"][name];
-        table.rows.push_back(
-            {name, value.isNull() ? "removed"
-                                  : setting_with_units(name, fmt::to_string(value.asDouble()))});
-    }
-    preview.tables.push_back(std::move(table));
-    return preview;
+Preview quota_preview(const guard::QuotaChange& change) {
+    return {.object = "the quotas of " + describe_quota_entity(quota_change_json(change)),
+            .tables = {{{"Quota", "Limit on each broker"},
+                        to_vector(change.changes, [](const kafka::QuotaChange& one) {
+                            return api::Names{
+                                one.name,
+                                one.value ? setting_with_units(one.name, fmt::to_string(*one.value))
+                                          : "removed"};
+                        })}}};
 }
 
 }  // namespace ballast

@@ -1,12 +1,7 @@
-// The previews of restarts, reassignments, configuration changes and operations with stages.
+// The previews of restarts, reassignments and operations with stages.
 #include <fmt/format.h>
-#include <json/value.h>
 
 #include <algorithm>
-#include <chrono>
-#include <iterator>
-#include <map>
-#include <utility>
 
 #include "common/base/collect.hpp"
 #include "common/base/plural.hpp"
@@ -17,305 +12,187 @@
 namespace ballast {
 namespace {
 
-std::vector<std::string> lines_of(const Json::Value& list) {
-    return to_vector(list, &Json::Value::asString);
+std::string expected_time(std::int64_t seconds) {
+    return format_duration(std::chrono::seconds{seconds});
 }
 
-void add_lines(std::vector<std::string>& lines, const Json::Value& more) {
-    std::ranges::move(lines_of(more), std::back_inserter(lines));
+std::string load_range(const api::Spread& spread) {
+    return fmt::format("{:.0f}% to {:.0f}%", 100 * spread.least, 100 * spread.most);
 }
 
-std::string expected_time(const Json::Value& step) {
-    return format_duration(std::chrono::seconds{step["expected_seconds"].asInt64()});
+api::Names load_row(const api::RebalancePlanBroker& broker) {
+    const auto& [node, before, after] = broker;
+    const auto change = [](const std::string& from, const std::string& to) {
+        return from == to ? from : fmt::format("{} -> {}", from, to);
+    };
+    return {node, change(rounded_size(before.bytes), rounded_size(after.bytes)),
+            change(std::to_string(before.leaders), std::to_string(after.leaders)),
+            before.traffic.is_set()
+                ? change(rounded_size(*before.traffic) + "/s", rounded_size(*after.traffic) + "/s")
+                : "not measured"};
 }
 
-std::string load_range(const Json::Value& spread) {
-    return fmt::format("{:.0f}% to {:.0f}%", 100 * spread["least"].asDouble(),
-                       100 * spread["most"].asDouble());
-}
-
-PreviewTable load_table(const Json::Value& brokers) {
-    PreviewTable table{{"Broker", "Data", "Leaders", "Client traffic"}};
-    for (const auto& broker : brokers) {
-        const auto change = [&](const char* key, const auto& in_words) -> std::string {
-            const auto before = in_words(broker["before"][key].asInt64());
-            const auto after = in_words(broker["after"][key].asInt64());
-            return broker["before"][key].isNull() ? "not measured"
-                   : before == after              ? before
-                                                  : fmt::format("{} -> {}", before, after);
-        };
-        table.rows.push_back(
-            {broker["node"].asString(), change("bytes", rounded_size),
-             change("leaders", [](std::int64_t count) { return std::to_string(count); }),
-             change("traffic", [](std::int64_t rate) { return rounded_size(rate) + "/s"; })});
-    }
-    return table;
-}
-
-void add_disk_moves(Preview& preview, const Json::Value& moves) {
+void add_disk_moves(Preview& preview, const std::vector<api::RebalancePlanOnDisk>& moves) {
     PreviewTable table{{"Broker", "Partition", "Size", "From", "To"}};
     std::int64_t bytes = 0;
     for (const auto& move : moves) {
-        bytes += move["bytes"].asInt64();
-        table.rows.push_back(
-            {move["node"].asString(),
-             fmt::format("{}-{}", move["topic"].asString(), move["partition"].asInt()),
-             rounded_size(move["bytes"].asInt64()), move["from"].asString(),
-             move["to"].asString()});
+        bytes += move.bytes;
+        table.rows.push_back({move.node, fmt::format("{}-{}", move.topic, move.partition),
+                              rounded_size(move.bytes), move.from, move.to});
     }
     preview.summary.push_back(fmt::format("This moves {} with {} to other log directories.",
                                           counted(moves.size(), "replica"), rounded_size(bytes)));
-    preview.tables.push_back(std::move(table));
+    add_table(preview, std::move(table));
 }
 
-void add_reassignments(Preview& preview, const Json::Value& plan) {
-    const auto bytes = plan["bytes"].asInt64();
-    const auto least = plan["least_bytes"].asInt64();
+api::Names describe_reassignments(const api::RebalancePlan& plan) {
     // A plan that stops short of an even load can copy less than this bound.
-    preview.summary = {
-        fmt::format("This would reassign {} and copy {}{}.",
-                    counted(plan["partitions"].size(), "partition"), rounded_size(bytes),
-                    least > 0 && least <= bytes
-                        ? fmt::format(" (minimum possible: {})", rounded_size(least))
-                        : ""),
-        fmt::format("The broker load relative to the target is {} now, and {} afterwards.",
-                    load_range(plan["before"]), load_range(plan["after"]))};
-    for (const auto& warning : plan["warnings"]) {
-        preview.warnings.push_back(warning["message"].asString());
-    }
-    if (!plan["warnings"].empty()) {
-        preview.require_confirmation("Replicas will be deleted.", "accept_fewer_replicas");
-    }
+    return {fmt::format("This would reassign {} and copy {}{}.",
+                        counted(plan.partitions.size(), "partition"), rounded_size(plan.bytes),
+                        plan.least_bytes > 0 && plan.least_bytes <= plan.bytes
+                            ? fmt::format(" (minimum possible: {})", rounded_size(plan.least_bytes))
+                            : ""),
+            fmt::format("The broker load relative to the target is {} now, and {} afterwards.",
+                        load_range(plan.before), load_range(plan.after))};
 }
 
-std::string change_in_words(const Json::Value& change) {
-    const auto key = change["key"].asString();
-    const auto shown = [&](const Json::Value& value) {
-        const auto readable = setting_in_units(key, value.asString());
-        return !readable.empty() ? readable : value.isNull() ? "default" : value.asString();
-    };
-    const bool has_units = !setting_in_units(key, change["old"].asString()).empty() ||
-                           !setting_in_units(key, change["new"].asString()).empty();
-    return change["what"].asString() +
-           (has_units ? fmt::format(" ({} -> {})", shown(change["old"]), shown(change["new"]))
-                      : "");
-}
-
-std::string restarted_roles(const Json::Value& change) {
-    static const std::map<std::string, std::string> kRoles{{"kafka", "brokers"},
-                                                           {"zookeeper", "ZooKeeper servers"},
-                                                           {"controller", "controllers"},
-                                                           {"all", "all nodes"},
-                                                           {"none", "none"}};
-    const auto found = kRoles.find(change["restarts"].asString());
-    return change["restarts_controllers"].asBool() ? "brokers and controllers"
-           : found == kRoles.end()                 ? "refused"
-                                                   : found->second;
-}
-
-void add_change_harms(Preview& preview, const Json::Value& change) {
-    if (change["may_lose_records"].asBool()) {
-        preview.losses.push_back(change_in_words(change));
-    }
-    if (change["less_secure"].asBool()) {
-        preview.refuse(Objection{"LESS_SECURITY", change["what"].asString() + " (less secure)",
-                                 "accept_less_security"});
-    }
-    if (!change["cuts_off"].empty()) {
-        preview.warnings.push_back(fmt::format(
-            "clients of listener {} will be disconnected until they use its new settings",
-            join(lines_of(change["cuts_off"]), ", ")));
-    }
-}
-
-void add_member_changes(Preview& preview, const Json::Value& plan) {
-    const auto& goal = plan["goal"];
-    if (const auto leaving = lines_of(goal["leaving"]); !leaving.empty()) {
+void add_member_changes(Preview& preview, const api::StagedPlan& plan) {
+    const auto& goal = plan.goal;
+    if (!goal.leaving.empty()) {
         preview.summary.push_back(
-            fmt::format("{} would be {}.", join(leaving, ", "),
-                        goal["role"] == "kafka" ? "drained and removed" : "removed"));
+            fmt::format("{} would be {}.", join(goal.leaving, ", "),
+                        goal.role == "kafka" ? "drained and removed" : "removed"));
     }
-    const auto joining = lines_of(goal["joining"]);
-    if (const auto& racks = plan["details"]["racks"]; !racks.empty()) {
-        for (const auto& name : joining) {
-            preview.summary.push_back(
-                fmt::format("{} would join the cluster in rack {}.", name, racks[name].asString()));
-        }
-    } else if (!joining.empty()) {
-        preview.summary.push_back(fmt::format("{} would join the cluster.", join(joining, ", ")));
+    for (const auto& [name, rack] : *plan.details.racks) {
+        preview.summary.push_back(fmt::format("{} would join the cluster in rack {}.", name, rack));
+    }
+    if (plan.details.racks->empty() && !goal.joining.empty()) {
+        preview.summary.push_back(
+            fmt::format("{} would join the cluster.", join(goal.joining, ", ")));
     }
 }
 
-void add_stage_details(Preview& preview, const Json::Value& details) {
-    add_lines(preview.warnings, details["warnings"]);
-    for (const auto& feature : details["left_disabled"]) {
-        preview.notes.push_back(fmt::format(
-            "{} stays disabled; `ballast upgrade finalize --eligible-leaders` enables it",
-            feature.asString()));
+Preview details_preview(const api::PlanDetails& details) {
+    Preview preview{.warnings = *details.warnings};
+    for (const auto& feature : *details.left_disabled) {
+        preview.notes.push_back(
+            feature + " stays disabled; `ballast upgrade finalize --eligible-leaders` enables it");
     }
-    if (!details["changes"].empty()) {
-        preview.tables.push_back({{"Feature", "Now", "Afterwards"},
-                                  to_vector(details["changes"], [](const Json::Value& change) {
-                                      return std::vector{change["key"].asString(),
-                                                         change["old"].asString(),
-                                                         change["new"].asString()};
-                                  })});
+    if (!details.changes->empty()) {
+        add_table(preview, {{"Feature", "Now", "Afterwards"},
+                            to_vector(*details.changes, [](const api::FeatureChange& change) {
+                                return api::Names{change.key, std::to_string(change.old),
+                                                  std::to_string(change.new_)};
+                            })});
     }
-    if (details.isMember("warning")) {
-        preview.warnings.push_back(details["warning"].asString());
+    if (details.warning.is_set()) {
+        preview.warnings.push_back(*details.warning);
     }
-    if (details.isMember("loss")) {
-        preview.losses.push_back(details["loss"].asString());
-    } else if (details["data_loss"].asBool()) {
-        preview.losses.push_back(fmt::format("{} was the last in-sync replica of\n{}",
-                                             details["node"].asString(),
-                                             trim(details["partitions"].asString())));
+    if (details.next.is_set()) {
+        preview.notes.push_back("the next step is: " + *details.next);
     }
-    if (details.isMember("next")) {
-        preview.notes.push_back("the next step is: " + details["next"].asString());
+    // The request names this loss by `loss_id`. That of a quorum's recovery is its very purpose.
+    if (details.loss.is_set() || *details.data_loss) {
+        add_effects(preview, {{.kind = guard::EffectKind::loses_records,
+                               .object_id = *details.loss_id,
+                               .message = details.loss.optional().value_or(
+                                   fmt::format("{} was the last in-sync replica of\n{}",
+                                               *details.node, trim(*details.partitions))),
+                               .is_intended = details.source.is_set()}});
     }
+    return preview;
 }
 
 }  // namespace
 
-Preview roll_preview(const Json::Value& plan) {
-    Preview preview{.notes = lines_of(plan["notes"])};
+Preview roll_preview(const api::Plan& plan) {
+    Preview preview{.notes = *plan.notes};
     PreviewTable table{{"Batch", "Expected", "Nodes", "Why"}};
-    for (const auto& batch : plan["batches"]) {
-        table.rows.push_back({batch["number"].asString(), expected_time(batch),
-                              join(lines_of(batch["nodes"]), ", "), batch["why"].asString()});
-        add_lines(preview.restarts, batch["nodes"]);
+    for (const auto& batch : plan.batches) {
+        table.rows.push_back({std::to_string(batch.number), expected_time(batch.expected_seconds),
+                              join(batch.nodes, ", "), batch.why});
+        std::ranges::copy(batch.nodes, std::back_inserter(preview.restarts));
     }
-    if (plan["last"].isObject()) {
-        preview.notes.push_back(fmt::format("{} restarts last: {}", plan["last"]["node"].asString(),
-                                            plan["last"]["why"].asString()));
+    if (plan.last.is_set()) {
+        preview.notes.push_back(
+            fmt::format("{} restarts last: {}", plan.last->node, plan.last->why));
     }
-    for (const auto& cost : plan["costs"]) {
-        preview.warnings.push_back(fmt::format("unavailable during the restart: {} ({})",
-                                               cost["message"].asString(),
-                                               cost["code"].asString()));
+    for (const auto& cost : plan.costs) {
+        preview.warnings.push_back(
+            fmt::format("unavailable during the restart: {} ({})", cost.message, cost.code));
     }
-    if (plan["refused"].empty() && !table.rows.empty()) {
+    if (plan.refused.empty() && !table.rows.empty()) {
         preview.summary = {fmt::format("This restarts {} in about {}.",
                                        counted(preview.restarts.size(), "node"),
-                                       expected_time(plan))};
+                                       expected_time(plan.expected_seconds))};
     } else {
         preview.summary = {"This plan restarts no node."};
         preview.restarts.clear();
-        preview.changes_nothing = plan["refused"].empty();
+        preview.changes_nothing = plan.refused.empty();
     }
     if (!table.rows.empty()) {
-        preview.tables.push_back(std::move(table));
+        add_table(preview, std::move(table));
     }
-    for (const auto& blocker : plan["refused"]) {
-        const auto node = blocker["node"].asString();
-        preview.refuse(Objection{blocker["code"].asString(), (node.empty() ? "" : node + ": ") +
-                                                                 blocker["message"].asString()});
+    for (const auto& blocker : plan.refused) {
+        add_objection(preview,
+                      Objection{blocker.code, (blocker.node.empty() ? "" : blocker.node + ": ") +
+                                                  blocker.message});
     }
     return preview;
 }
 
-Preview rebalance_preview(const Json::Value& plan) {
+Preview rebalance_preview(const api::RebalancePlan& plan) {
     Preview preview;
-    for (const auto& broker : plan["cordoned"]) {
-        preview.notes.push_back(fmt::format(
-            "{} is cordoned: it gets no replica, and its partitions move only if they must",
-            broker.asString()));
+    for (const auto& broker : *plan.cordoned) {
+        preview.notes.push_back(
+            broker + " is cordoned: it gets no replica, and its partitions move only if they must");
     }
-    if (plan.isMember("remaining_metadata")) {
-        preview.warnings.push_back(plan["remaining_metadata"].asString());
+    if (plan.remaining_metadata.is_set()) {
+        preview.warnings.push_back(*plan.remaining_metadata);
     }
-    for (const auto& blocker : plan["refused"]) {
-        preview.refuse(Objection{blocker["code"].asString(), blocker["message"].asString()});
+    for (const auto& blocker : plan.refused) {
+        add_objection(preview, Objection{blocker.code, blocker.message});
     }
     if (!preview.refusals.empty()) {
         return preview;
     }
-    if (!plan["on_disks"].empty()) {
-        add_disk_moves(preview, plan["on_disks"]);
-    } else if (!plan["partitions"].empty()) {
-        add_reassignments(preview, plan);
-    } else if (plan["brokers"].empty()) {
-        preview.refuse(
-            Objection{"NOTHING_TO_DO", "no replica has to move to another log directory"});
+    if (!plan.on_disks->empty()) {
+        add_disk_moves(preview, *plan.on_disks);
+    } else if (!plan.partitions.empty()) {
+        preview.summary = describe_reassignments(plan);
+    } else if (plan.brokers->empty()) {
+        add_objection(
+            preview, Objection{"NOTHING_TO_DO", "no replica has to move to another log directory"});
     } else {
-        preview.refuse(Objection{
-            "NOTHING_TO_DO", fmt::format("no replica has to move: broker load is {} of the target, "
-                                         "and no reassignment would improve that",
-                                         load_range(plan["before"]))});
+        add_objection(
+            preview,
+            Objection{"NOTHING_TO_DO",
+                      fmt::format("no replica has to move: broker load is {} of the target, "
+                                  "and no reassignment would improve that",
+                                  load_range(plan.before))});
         preview.notes.emplace_back(
             "A rebalance evens out bytes and traffic, not replica counts. Large partitions, racks "
             "and free space limit how even the load can be.");
     }
-    if (const auto later = plan["later"].asInt64(); later > 0) {
-        preview.summary.push_back(fmt::format("After that, further rounds move {} more.", later));
+    if (plan.later > 0) {
+        preview.summary.push_back(
+            fmt::format("After that, further rounds move {} more.", plan.later));
     }
-    if (!plan["brokers"].empty()) {
-        preview.tables.push_back(load_table(plan["brokers"]));
-    }
-    return preview;
-}
-
-PreviewTable change_table(const Json::Value& changes) {
-    return {{"Change", "Restarts"}, to_vector(changes, [](const Json::Value& change) {
-                return std::vector{
-                    change_in_words(change) +
-                        (change["may_lose_records"].asBool() ? " (records may be lost)" : ""),
-                    restarted_roles(change)};
-            })};
-}
-
-Preview diff_preview(const Json::Value& diff) {
-    Preview preview{.steps = lines_of(diff["steps"]),
-                    .restarts = lines_of(diff["restarted_nodes"]),
-                    .notes = lines_of(diff["notes"]),
-                    .warnings = lines_of(diff["validation_warnings"])};
-    if (diff["changes"].empty()) {
-        preview.refuse(Objection{"NOTHING_TO_DO", "no changes"});
-        return preview;
-    }
-    preview.tables.push_back(change_table(diff["changes"]));
-    if (!preview.steps.empty()) {
-        preview.summary.push_back(fmt::format(
-            "The change takes {} steps, each with a rolling restart.", preview.steps.size()));
-    }
-    add_lines(preview.warnings, diff["warnings"]);
-    for (const auto& [member, code] :
-         {std::pair{"refused", "NOT_WHILE_IT_RUNS"}, {"not_installed", "KAFKA_MISSING"}}) {
-        for (auto& line : lines_of(diff[member])) {
-            preview.refuse(Objection{code, std::move(line)});
-        }
-    }
-    for (auto& line : lines_of(diff["client_errors"])) {
-        preview.refuse(Objection{"CLIENT_ERRORS", std::move(line), "allow_client_errors"});
-    }
-    for (const auto& change : diff["changes"]) {
-        add_change_harms(preview, change);
-    }
-    if (!preview.losses.empty()) {
-        preview.require_confirmation("This change can cause records to be lost.", "accept_loss");
-    }
-    if (diff.isMember("irreversible")) {
-        preview.require_confirmation(diff["irreversible"].asString(), "accept_irreversible");
+    if (!plan.brokers->empty()) {
+        add_table(preview, {{"Broker", "Data", "Leaders", "Client traffic"},
+                            to_vector(*plan.brokers, load_row)});
     }
     return preview;
 }
 
-Preview staged_preview(const Json::Value& plan) {
-    Preview preview;
-    add_stage_details(preview, plan["details"]);
-    if (const auto& refusal = plan["refusal"]; !refusal.isNull()) {
-        preview.refuse(Objection{refusal["code"].asString(), refusal["message"].asString(),
-                                 refusal["option"].asString()});
+Preview staged_preview(const api::StagedPlan& plan) {
+    auto preview = details_preview(plan.details);
+    if (const auto& refusal = plan.refusal; refusal.is_set()) {
+        add_objection(preview, Objection{*refusal->code, *refusal->message, *refusal->option});
         return preview;
     }
     add_member_changes(preview, plan);
-    for (const auto& stage : plan["stages"]) {
-        preview.steps.push_back(stage["summary"].asString());
-    }
-    if (plan.isMember("irreversible")) {
-        preview.require_confirmation(plan["irreversible"].asString(), "accept_irreversible");
-    }
+    preview.steps = to_vector(plan.stages, &api::StagedPlanStage::summary);
     return preview;
 }
 

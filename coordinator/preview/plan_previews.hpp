@@ -1,32 +1,25 @@
-// The preview of each plan, from the JSON that its route returns. Pure.
+// The preview of each plan. Pure.
 #pragma once
 
-#include <json/forwards.h>
+#include <string>
 
+#include "coordinator/guard/changes.hpp"
 #include "coordinator/preview/preview.hpp"
 
 namespace ballast {
 
-// Changes to Kafka's objects. The schemas are TopicAlteration or GroupAlteration, Truncation,
-// GroupReset, GroupDeletion, CreatedAcls or RemovedAcls, and QuotaResult.
-Preview alteration_preview(const Json::Value& plan);
-Preview truncation_preview(const Json::Value& plan);
-Preview reset_preview(const Json::Value& plan);
-Preview group_deletion_preview(const Json::Value& plan);
-Preview acl_preview(const Json::Value& plan);
-Preview quota_preview(const Json::Value& plan);
+// Changes to Kafka's objects. The caller adds the effects.
+Preview alteration_preview(std::string object, const guard::TopicChange& change);
+Preview truncation_preview(const api::Truncation& plan);
+Preview reset_preview(const api::GroupReset& plan);
+Preview acl_preview(const guard::AclChange& change);
+Preview quota_preview(const guard::QuotaChange& change);
 
-// Operations. The schemas are Plan, RebalancePlan, Diff and StagedPlan.
-Preview roll_preview(const Json::Value& plan);
-Preview rebalance_preview(const Json::Value& plan);
-Preview diff_preview(const Json::Value& diff);
-Preview staged_preview(const Json::Value& plan);
-
-// The first table of diff_preview(), from the member `changes`.
-PreviewTable change_table(const Json::Value& changes);
-
-// Returns what the user must confirm in a plan with `effects`, or an empty text. Weaker security
-// does not count, because a confirmation does not accept it.
-std::string harm_to_confirm(const Json::Value& plan);
+// Operations.
+Preview roll_preview(const api::Plan& plan);
+Preview rebalance_preview(const api::RebalancePlan& plan);
+Preview staged_preview(const api::StagedPlan& plan);
+// `effects` are those of the settings and members. The file itself confirms those of declarations.
+Preview diff_preview(const api::Diff& diff, const guard::Effects& effects);
 
 }  // namespace ballast

@@ -10,106 +10,111 @@
 #include <span>
 #include <utility>
 
+#include <set>
 #include "common/base/advice.hpp"
 #include "common/base/collect.hpp"
-#include "common/base/json.hpp"
-#include "common/base/json_array.hpp"
 #include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
 
 namespace ballast {
-namespace {
 
-using PreviewLines = std::vector<std::string> Preview::*;
-
-constexpr auto kPreviewLines =
-    std::to_array<std::pair<const char*, PreviewLines>>({{"summary", &Preview::summary},
-                                                         {"steps", &Preview::steps},
-                                                         {"restarts", &Preview::restarts},
-                                                         {"notes", &Preview::notes},
-                                                         {"warnings", &Preview::warnings},
-                                                         {"losses", &Preview::losses},
-                                                         {"accepts", &Preview::accepts}});
-
-}  // namespace
-
-void Preview::refuse(Objection objection) {
+void add_objection(Preview& preview, Objection objection) {
+    const auto is_same = [&](const Objection& other) {
+        return other.code == objection.code && other.message == objection.message;
+    };
     if (objection.code == "NOTHING_TO_DO") {
-        changes_nothing = true;
-        summary = {std::move(objection.message)};
-    } else if (std::ranges::count(refusals, objection) == 0) {
-        refusals.push_back(std::move(objection));
+        preview.changes_nothing = true;
+        preview.summary = {std::move(objection.message)};
+    } else if (std::ranges::none_of(preview.refusals, is_same)) {
+        preview.refusals.push_back(std::move(objection));
     }
 }
 
-void Preview::refuse(const Error& error) {
-    refuse(Objection{error.code, error.message, advised_member(error)});
+void add_objection(Preview& preview, const Error& error) {
+    add_objection(preview, Objection{error.code, error.message, advised_member(error)});
 }
 
-void Preview::require_confirmation(std::string_view why, std::string_view member) {
-    confirmation.append(confirmation.empty() ? "" : " ").append(why);
-    if (!member.empty()) {
-        accepts.emplace_back(member);
-    }
-}
-
-void Preview::append(const Preview& other) {
-    for (const auto& [name, lines] : kPreviewLines) {
-        std::ranges::copy(other.*lines, std::back_inserter(this->*lines));
-    }
-    std::ranges::copy(other.tables, std::back_inserter(tables));
-    if (!other.confirmation.empty()) {
-        require_confirmation(other.confirmation);
-    }
-    for (const auto& objection : other.refusals) {
-        refuse(objection);
-    }
-}
-
-Json::Value to_json_value(const Preview& preview) {
+void add_table(Preview& preview, PreviewTable table) {
     constexpr std::size_t kMostRows = 10'000;
-    auto out = json_object({{"object", preview.object},
-                            {"confirmation", preview.confirmation},
-                            {"changes_nothing", preview.changes_nothing},
-                            {"tables", Json::arrayValue}});
-    for (const auto& [name, lines] : kPreviewLines) {
-        out[name] = text_array(preview.*lines);
+    if (table.rows.size() > kMostRows) {
+        preview.notes.push_back("the table leaves out " +
+                                counted(table.rows.size() - kMostRows, "row"));
+        table.rows.resize(kMostRows);
     }
-    for (const auto& [columns, rows] : preview.tables) {
-        const auto shown = std::span(rows).first(std::min(rows.size(), kMostRows));
-        auto& table = out["tables"].append(Json::objectValue);
-        table["columns"] = text_array(columns);
-        table["rows"] = json_array(shown, [](const auto& row) { return text_array(row); });
-        if (shown.size() < rows.size()) {
-            out["notes"].append(
-                fmt::format("the table leaves out {}", counted(rows.size() - kMostRows, "row")));
+    preview.tables.push_back(std::move(table));
+}
+
+void add_effects(Preview& preview, const guard::Effects& effects) {
+    auto& listed = preview.effects.edit();
+    std::set<std::string> warned(preview.warnings.begin(), preview.warnings.end());
+    for (const auto& effect : effects) {
+        listed.push_back(effect_message(effect));
+        const bool needs_flag = effect.needs_consent() && !effect.can_be_asked();
+        if (effect.kind == guard::EffectKind::loses_records) {
+            preview.losses.push_back(effect.description());
+        } else if (!needs_flag && warned.insert(effect.message).second) {
+            preview.warnings.push_back(effect.message);
+        }
+        if (!effect.needs_consent()) {
+            continue;
+        }
+        const auto& row = row_of(effect.risk());
+        if (needs_flag) {
+            add_objection(preview, Objection{row.code, effect.message, row.member});
+        } else if (std::ranges::count(preview.accepts, row.member) == 0) {
+            preview.confirmation +=
+                fmt::format("{}This change {}.", preview.accepts.empty() ? "" : " ", row.harm);
+            preview.accepts.emplace_back(row.member);
         }
     }
-    out["refusals"] = json_array(preview.refusals, [](const Objection& one) {
-        return json_object({{"code", one.code}, {"message", one.message}, {"option", one.option}});
-    });
-    return out;
 }
 
-Preview preview_from_json(const Json::Value& preview) {
-    const auto texts = [](const Json::Value& list) {
-        return to_vector(list, &Json::Value::asString);
-    };
-    Preview out{.object = preview["object"].asString(),
-                .confirmation = preview["confirmation"].asString(),
-                .changes_nothing = preview["changes_nothing"].asBool()};
-    for (const auto& [name, lines] : kPreviewLines) {
-        out.*lines = texts(preview[name]);
+void add_part(Preview& preview, const Preview& part) {
+    for (const auto lines : {&Preview::summary, &Preview::steps, &Preview::restarts,
+                             &Preview::notes, &Preview::warnings}) {
+        std::ranges::copy(part.*lines, std::back_inserter(preview.*lines));
     }
-    for (const auto& table : preview["tables"]) {
-        out.tables.push_back({texts(table["columns"]), to_vector(table["rows"], texts)});
+    std::ranges::copy(part.tables, std::back_inserter(preview.tables));
+    for (const auto& objection : part.refusals) {
+        add_objection(preview, objection);
     }
-    for (const auto& one : preview["refusals"]) {
-        out.refusals.push_back(
-            {one["code"].asString(), one["message"].asString(), one["option"].asString()});
+}
+
+api::Effect effect_message(const guard::Effect& effect) {
+    return {.id = effect.id(),
+            .kind = std::string(to_string(effect.kind)),
+            .object = effect.object,
+            .key = effect.key,
+            .message = effect.message,
+            .needs_consent = effect.needs_consent(),
+            .risk = effect.risk() == Risk::none ? "" : row_of(effect.risk()).member,
+            .intended = effect.is_intended};
+}
+
+guard::Effect effect_of_message(const api::Effect& effect) {
+    const auto risk = risk_of_member(*effect.risk);
+    return {
+        .kind = risk == Risk::loss ? guard::EffectKind::loses_records : guard::EffectKind::warning,
+        .object = effect.object,
+        .key = effect.key,
+        .message = effect.message,
+        .asks = risk,
+        .is_intended = *effect.intended,
+        .is_optional = !*effect.needs_consent};
+}
+
+void add_effects(api::Names& warnings, api::Maybe<std::vector<api::Effect>>& messages,
+                 const guard::Effects& effects) {
+    std::set<std::string_view> warned;  // Several ACLs can have the same effect.
+    auto& listed = messages.edit();
+    for (const auto& effect : effects) {
+        listed.push_back(effect_message(effect));
+        if (effect.kind != guard::EffectKind::loses_records &&
+            warned.insert(effect.message).second) {
+            warnings.push_back(effect.message);
+        }
     }
-    return out;
 }
 
 std::string setting_in_units(std::string_view key, std::string_view value) {
@@ -121,13 +126,21 @@ std::string setting_in_units(std::string_view key, std::string_view value) {
     if (*number == -1 && key.contains("retention.") && !key.contains("local.")) {
         return "unlimited";
     }
-    if (key.ends_with(".ms") && *number >= 1000 && *number < kCentury) {
+    if (key.ends_with(".ms") && *number > 0 && *number < kCentury) {
+        if (*number < 1000) {
+            return fmt::format("{}ms", *number);
+        }
         const auto text = format_duration(std::chrono::milliseconds{*number});
         const auto first_unit = text.substr(0, text.find_first_of("dhms") + 1);
         return text.substr(first_unit.size()).starts_with('0') ? first_unit : text;
     }
-    if (*number >= 1024 && (key.ends_with(".bytes") || key.ends_with("_byte_rate"))) {
-        return rounded_size(*number) + (key.ends_with("_rate") ? "/s" : "");
+    if (key.ends_with("_byte_rate")) {  // It is given in decimal units as often as in binary ones.
+        constexpr std::int64_t kMega = 1'000'000;
+        return *number >= kMega && *number % kMega == 0 ? fmt::format("{} MB/s", *number / kMega)
+                                                        : rounded_size(*number) + "/s";
+    }
+    if (*number >= 1024 && key.ends_with(".bytes")) {
+        return rounded_size(*number);
     }
     return {};
 }

@@ -1,54 +1,38 @@
-// What a change would do, in the words that the CLI and the dashboard both show. Pure.
+// What a change would do, as the CLI, the dashboard and the API all show it. Pure.
+//
+// What a preview says about losses and consents follows from its effects alone, and the request is
+// judged by the same effects. So the two cannot disagree.
 #pragma once
-
-#include <json/forwards.h>
 
 #include <string>
 #include <string_view>
-#include <vector>
 
-#include "common/base/result.hpp"
+#include "coordinator/contract/messages.hpp"
+#include "coordinator/guard/effect.hpp"
 
 namespace ballast {
 
-struct PreviewTable {
-    std::vector<std::string> columns;
-    std::vector<std::vector<std::string>> rows = {};  // Those that change come first.
-};
+using api::Preview;
+using api::PreviewTable;
+using Objection = api::PreviewRefusal;
 
-struct Objection {
-    std::string code;
-    std::string message;
-    std::string option = {};  // This member of the request lifts the refusal.
-    bool operator==(const Objection&) const = default;
-};
+// Adds the refusal once. The code NOTHING_TO_DO sets `changes_nothing` instead.
+void add_objection(Preview& preview, Objection objection);
+void add_objection(Preview& preview, const Error& error);
+// It keeps the first 10,000 rows, and a note counts the others.
+void add_table(Preview& preview, PreviewTable table);
+// Each effect becomes a loss or a warning, and a confirmation or a refusal if it needs a consent.
+void add_effects(Preview& preview, const guard::Effects& effects);
+// Adds all but the object and the effects.
+void add_part(Preview& preview, const Preview& part);
 
-// The members are in the order in which they are shown.
-struct Preview {
-    std::string object = {};                // "topic orders"
-    std::vector<std::string> summary = {};  // These sentences have the totals.
-    std::vector<PreviewTable> tables = {};
-    std::vector<std::string> steps = {};
-    std::vector<std::string> restarts = {};  // These nodes restart.
-    std::vector<std::string> notes = {};
-    std::vector<std::string> warnings = {};
-    std::vector<std::string> losses = {};  // Each has its amount.
-    std::string confirmation = {};         // Why the user must confirm the change, if at all.
-    std::vector<Objection> refusals = {};
-    std::vector<std::string> accepts = {};  // A confirmation sets these members of the request.
-    bool changes_nothing = false;
+api::Effect effect_message(const guard::Effect& effect);
+// The result has what decides about its consent, but not its ID.
+guard::Effect effect_of_message(const api::Effect& effect);
 
-    // Adds the refusal once. The code NOTHING_TO_DO sets `changes_nothing` instead.
-    void refuse(Objection objection);
-    void refuse(const Error& error);
-    void require_confirmation(std::string_view why, std::string_view member = {});
-    // Keeps the object.
-    void append(const Preview& other);
-};
-
-// A table keeps its first 10,000 rows, and a note counts the others.
-Json::Value to_json_value(const Preview& preview);
-Preview preview_from_json(const Json::Value& preview);
+// Gives an answer its `effects`, and adds those that lose no records to its `warnings`.
+void add_effects(api::Names& warnings, api::Maybe<std::vector<api::Effect>>& messages,
+                 const guard::Effects& effects);
 
 // Returns "7d" or "1.0 GiB" for a setting in milliseconds or bytes, and otherwise an empty text.
 std::string setting_in_units(std::string_view key, std::string_view value);

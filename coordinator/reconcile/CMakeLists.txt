@@ -1,7 +1,7 @@
 file(GLOB stages CONFIGURE_DEPENDS *_stages.cpp)
-ballast_library(coordinator_reconcile SOURCES cordons.cpp member_goals.cpp reconcile.cpp recovery_plan.cpp stage.cpp
+ballast_library(coordinator_reconcile SOURCES change_plan.cpp cordons.cpp member_goals.cpp reconcile.cpp recovery_plan.cpp stage.cpp
     irreversible.cpp maintenance_status.cpp ${stages}
-  DEPS ballast_coordinator_operations ballast_coordinator_upkeep_rules)
+  DEPS ballast_coordinator_contract ballast_coordinator_operations ballast_coordinator_upkeep_rules)
 file(GLOB actions CONFIGURE_DEPENDS actions/*.cpp)
 ballast_library(coordinator_stage_actions IO SOURCES ${actions}
   DEPS ballast_admin ballast_coordinator_contract ballast_coordinator_operation_runner ballast_coordinator_reconcile

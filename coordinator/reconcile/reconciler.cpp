@@ -11,6 +11,7 @@
 #include "coordinator/operations/journal/outdated.hpp"
 #include "coordinator/plan/health/stray_rules.hpp"
 #include "coordinator/reconcile/cordons.hpp"
+#include "coordinator/reconcile/gate/file_gate.hpp"
 #include "coordinator/reconcile/gate/rebalance_gate.hpp"
 #include "coordinator/reconcile/gate/round_planner.hpp"
 #include "coordinator/reconcile/gate/staged_gate.hpp"
@@ -31,6 +32,7 @@ class Reconciler {
 
     // True if an operation has advanced, so that its next step is due soon.
     net::awaitable<bool> step_all() {
+        co_await finish_files(parts_);
         co_await lift_cordons();
         co_await rounds_.look();
         std::vector<std::string> ids;

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "common/base/text.hpp"
+#include "common/document/members.hpp"
 #include "common/document/migration.hpp"
 #include "common/document/protocol_version.hpp"
 #include "coordinator/operations/journal/incomplete.hpp"
@@ -249,6 +250,32 @@ Decision remove_leaving_voters(const StageInput& input) {
     return change_votes(input, OperationKind::remove_votes, input.goal.leaving);
 }
 
+// A refusal halts the operation, because nobody else would apply the rest of the file.
+Decision apply_configuration(const StageInput& input) {
+    const auto& rest = input.operation.rest;
+    const auto wanted = document::read_accepted(rest.configuration, "");
+    if (!wanted) {
+        return Decision::halt("STAGE_FAILED", "the configuration in the journal cannot be read");
+    }
+    OperationRequest request{
+        .work = {.kind = OperationKind::apply,
+                 .options = {.allow_unavailable = input.goal.allow_unavailable}},
+        .consent = {.effects = rest.accepted},
+        .is_file = true,
+        .rest = {.has_declarations = rest.has_declarations}};
+    auto next = with_members_of(input.seen.document, *wanted);
+    next.kafka.racks = input.seen.document.kafka.racks;  // A new broker may have brought its rack.
+    request.work.document.text = to_yaml(next);
+    const auto applied = run_child(input, std::move(request), std::chrono::minutes{2});
+    return applied.verb == Decision::Verb::fail && input.child == nullptr
+               ? Decision::halt(
+                     applied.code,
+                     fmt::format("the other changes of the file are refused now: {}; resume "
+                                 "this operation, or cancel it and apply the file again",
+                                 applied.message))
+               : applied;
+}
+
 constexpr Stage kAddNodes{"add", "start the new nodes", add_joining_nodes, true};
 constexpr Stage kStopLeaving{kStopStage, "stop the nodes", stop_leaving_nodes, true};
 constexpr Stage kRemoveLeaving{"remove", "remove the nodes", remove_leaving_nodes, true};
@@ -294,9 +321,7 @@ std::vector<Stage> broker_stages(const Goal& goal) {
     return stages;
 }
 
-}  // namespace
-
-std::vector<Stage> scale_stages(const Goal& goal) {
+std::vector<Stage> member_stages(const Goal& goal) {
     const bool shrinks = !goal.leaving.empty();
     if (goal.role == Role::kafka) {
         return broker_stages(goal);
@@ -317,6 +342,21 @@ std::vector<Stage> scale_stages(const Goal& goal) {
             kAnnounce,
             {"restart", "restart the brokers whose zookeeper.connect lists only one server",
              restart_dependent_brokers}};
+}
+
+}  // namespace
+
+// New settings may need the new nodes, and a scale-in may need the new settings.
+std::vector<Stage> scale_stages(const Goal& goal) {
+    auto stages = member_stages(goal);
+    if (goal.configures) {
+        const auto place = !goal.leaving.empty()      ? stages.begin()
+                           : goal.role == Role::kafka ? stages.begin() + 1
+                                                      : stages.end();
+        stages.insert(place, {"configure", "apply the other changes of the configuration",
+                              apply_configuration});
+    }
+    return stages;
 }
 
 }  // namespace ballast::coordinator

@@ -134,9 +134,10 @@ Result<DeclarationReport> apply_stored_declarations(const AdminCluster& cluster,
                                                     bool is_about_to_deny) {
     TRY(const auto store, open_declarations(cluster, StoreUse::changes));
     ClusterKafka kafka(cluster);
-    return run_declaration_pass(
-        *store, kafka, SystemClock(),
-        {.active_operation = cluster.active_operation, .is_about_to_deny = is_about_to_deny});
+    return run_declaration_pass(*store, kafka, SystemClock(),
+                                {.active_operation = cluster.active_operation,
+                                 .holds_topics = cluster.holds_topics,
+                                 .is_about_to_deny = is_about_to_deny});
 }
 
 // In Kubernetes, there is no file until the gate has accepted the chart's configuration.

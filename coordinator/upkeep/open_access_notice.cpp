@@ -26,7 +26,8 @@ boost::asio::awaitable<void> keep_open_access_notice(UpkeepParts parts) {
                 notice.message =
                     "anyone on the network can use " + join(open, " and ") + " without a login";
                 notice.next_step =
-                    "move the clients to a listener with a login, and then set `security: strict` "
+                    "move the clients to a listener with a login, give them ACLs, and then set "
+                    "`security: strict` "
                     "(see docs/security.md); if this is intended, set `security: open`";
                 notices.push_back(std::move(notice));
             }

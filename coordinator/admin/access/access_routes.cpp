@@ -43,7 +43,9 @@ Result<std::vector<Acl>> present_acls(const AdminCluster& cluster) {
 }
 
 Result<std::vector<Acl>> requested_acls(const AdminRequest& request) {
-    TRY_VOID(JsonView(request.body).only({"acls", "accept_effects", "accept_loss"}));
+    TRY_VOID(JsonView(request.body)
+                 .only({"acls", "accept_effects", "accept_loss", "allow_lockout",
+                        "accept_less_security"}));
     TRY(auto acls, acls_from_json(request.body["acls"]));
     if (acls.empty()) {
         return fail(ErrorKind::invalid, "/acls: expected at least one ACL");
@@ -84,14 +86,17 @@ Result<AdminAnswer> change_acls(const AdminCluster& cluster, const AdminRequest&
     if (acls.size() > kMostInEvent) {
         described.push_back(fmt::format("and {} more", acls.size() - kMostInEvent));
     }
-    AdminAnswer answer;
-    answer.body[verb] = acls_json(acls);
-    add_effects(answer.body, effects);
+    api::CreatedAcls result{.created = acl_messages(acls)};
+    add_effects(result.warnings, result.effects, effects);
     if (!applies) {
-        answer.body["preview"] = to_json_value(acl_preview(answer.body));
+        result.preview = acl_preview(change);
+        add_effects(result.preview.edit(), effects);
     }
-    answer.event = applies ? fmt::format("{} ACLs: {}", verb, join(described, "; ")) : "";
-    return answer;
+    return AdminAnswer{change.added.empty()
+                           ? api::write(api::RemovedAcls{result.preview, result.effects,
+                                                         result.warnings, result.created})
+                           : api::write(result),
+                       applies ? fmt::format("{} ACLs: {}", verb, join(described, "; ")) : ""};
 }
 
 Result<AdminAnswer> get_acls(const AdminCluster& cluster, const AdminRequest& request) {
@@ -105,9 +110,7 @@ Result<AdminAnswer> get_acls(const AdminCluster& cluster, const AdminRequest& re
                             .transactional_ids = named("transactional_id"),
                             .cluster = coordinator::flag(request.http, "cluster")};
     TRY(auto acls, present_acls(cluster));
-    AdminAnswer answer;
-    answer.body["acls"] = acls_json(filter_acls(std::move(acls), filter));
-    return answer;
+    return AdminAnswer{api::write(api::Acls{acl_messages(filter_acls(std::move(acls), filter))})};
 }
 
 template <bool Applies>
@@ -220,23 +223,24 @@ Result<AdminAnswer> set_quotas(const AdminCluster& cluster, const AdminRequest& 
     ClusterKafka kafka(cluster);
     TRY(const auto effects, make_requested_changes(cluster, kafka, request, {.quotas = {change}},
                                                    change.validate_only));
-    AdminAnswer answer{.body = quota_change_json(change)};
-    answer.body["dry_run"] = change.validate_only;
-    add_effects(answer.body, effects);
+    TRY(auto result, api::read<api::QuotaResult>(quota_change_json(change)));
+    result.dry_run = change.validate_only;
+    add_effects(result.warnings, result.effects, effects);
     for (const auto& [member, other, all] :
          {std::tuple{"user", "client", "all users of that client ID"},
           {"client", "user", "all clients of that user"}}) {
         if (is_null_member(request.body, member) && request.body[other].isString()) {
-            answer.body["warnings"].append(
+            result.warnings.push_back(
                 fmt::format("/{} is null, so the change applies to {}", member, all));
         }
     }
     if (change.validate_only) {
-        answer.body["preview"] = to_json_value(quota_preview(answer.body));
-    } else {
-        answer.event = "changed the quota for " + describe_quota_change(change);
+        result.preview = quota_preview(change);
+        result.preview.edit().warnings = result.warnings;
     }
-    return answer;
+    return AdminAnswer{
+        api::write(result),
+        change.validate_only ? "" : "changed the quota for " + describe_quota_change(change)};
 }
 
 std::vector<coordinator::Parameter> acl_filter_parameters() {

@@ -209,7 +209,7 @@ class AccessPlanner {
         }
         const auto given = now_.is_new_file ? access_marks(declared_) : std::set<std::string>();
         // Outdated declarations are only compared, so nothing of this is sent.
-        auto consent = report_.is_outdated ? guard::Consent{.loss = true, .less_security = true}
+        auto consent = report_.is_outdated ? guard::Consent::to_everything()
                                            : confirm_access(record_, asked, given, report_);
         record_.marks.insert(given.begin(), given.end());
         if ((!acls.revoked.empty() || !returning_.empty()) &&

@@ -153,7 +153,8 @@ class DeclarationPass {
         Outcomes outcomes(due.size());
         // Kafka counts a validation against controller_mutation_rate, so it is not done needlessly.
         const auto needs_check = [&](std::size_t number) {
-            return !report_.is_outdated && (options_.is_preview || !steps[number].spends.empty());
+            return !report_.is_outdated &&
+                   (options_.is_preview ? options_.validates : !steps[number].spends.empty());
         };
         continue_batch(due, outcomes, needs_check, [&](const StepNumbers& left) {
             return kafka_.validate_batch(changes_of(left));
@@ -237,6 +238,10 @@ class DeclarationPass {
             return plan_alteration(topic, listed->second, marks);
         }
         marks.finish(report_);
+        if (options_.holds_topics) {
+            return fail(ErrorKind::unreachable,
+                        "it is created once the brokers of the same file have joined or left");
+        }
         return plan_creation(topic);
     }
 

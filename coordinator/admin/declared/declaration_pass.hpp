@@ -11,7 +11,10 @@ struct PassOptions {
     // A file that somebody applies now. Without it, the pass uses the stored declarations.
     std::optional<document::Declarations> file = {};
     bool is_preview = false;  // Kafka only validates the changes, and the file is not stored.
+    bool validates = true;    // Otherwise, a preview only reads.
     std::string active_operation = {};
+    bool holds_topics =
+        false;  // New topics wait for the brokers that this operation adds or removes.
     // An operation adds the authorizer, and keeps it open only until the declared ACLs exist.
     bool is_about_to_deny = false;
 };

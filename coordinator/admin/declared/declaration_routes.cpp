@@ -1,13 +1,10 @@
 // The routes that read, preview and replace the declarations, and that end their overrides.
 #include <fmt/format.h>
 
-#include "common/base/json.hpp"
 #include "coordinator/admin/admin_route.hpp"
-#include "coordinator/admin/cluster_kafka.hpp"
-#include "coordinator/admin/declared/declaration_pass.hpp"
+#include "coordinator/admin/declared/declaration_requests.hpp"
 #include "coordinator/admin/declared/folder_store.hpp"
 #include "coordinator/admin/declared/overrides.hpp"
-#include "coordinator/admin/guarded_request.hpp"
 #include "coordinator/state/declarations_file.hpp"
 #include "coordinator/state/helm_release.hpp"
 
@@ -16,114 +13,55 @@ namespace {
 
 Result<AdminAnswer> get_declarations(const AdminCluster& cluster, const AdminRequest& /*request*/) {
     TRY(const auto declared, read_declarations(cluster.folder));
-    AdminAnswer answer;
-    answer.body["text"] = document::to_yaml(declared);
-    return answer;
+    return AdminAnswer{api::write(api::Declarations{document::to_yaml(declared)})};
 }
 
-Result<document::Declarations> requested_declarations(const AdminRequest& request) {
-    const JsonView body(request.body);
-    TRY_VOID(body.only({"text"}));
-    TRY(const auto text, body.string("text"));
-    return parse_declarations(text, "/text");
-}
-
-Result<void> check_not_kept_by_chart(const ClusterFolder& folder,
-                                     const document::Declarations& wanted) {
-    TRY(const auto release, read_release(folder));
-    if (release && read_file(folder.root / kChartDeclarations) != document::to_yaml(wanted)) {
-        return fail(ErrorKind::refused,
-                    "in Kubernetes, topics, users, ACLs and quotas are declared in the chart's "
-                    "values: change them there and run `helm upgrade` with -f",
-                    "KEPT_BY_CHART");
-    }
-    return {};
-}
-
-// The event lists what was done.
-Result<AdminAnswer> answer_with_pass(const AdminCluster& cluster, DeclarationStore& store,
-                                     PassOptions options) {
-    ClusterKafka kafka(cluster);
-    options.active_operation = cluster.active_operation;
-    TRY(auto report, run_declaration_pass(store, kafka, SystemClock(), options));
-    for (const auto& change : report.reassignments) {
-        report.waiting.push_back(
-            fmt::format("topic {}: a rebalance will change its replication factor to {}",
-                        change->topic, change->to));
-    }
-    const auto changes = report.changed_entries;
-    if (report.is_outdated) {
-        report = {.waiting = {"the declarations may be outdated, so nothing changes until you "
-                              "apply your current file"}};
-    }
-    AdminAnswer answer{.event = options.is_preview ? "" : summary_of(report.done)};
-    if (options.file && !options.is_preview && (changes > 0 || !answer.event.empty())) {
-        answer.event = fmt::format("changed {} of the declarations{}{}", changes,
-                                   answer.event.empty() ? "" : ": ", answer.event);
-    }
-    answer.body["done"] = text_array(report.done);
-    answer.body["refused"] = text_array(report.refused);
-    answer.body["waiting"] = text_array(report.waiting);
-    answer.body["drift"] = text_array(report.drift);
-    answer.body["overrides"] = text_array(report.overrides);
-    answer.body["compared"] = report.is_compared;
-    add_effects(answer.body, report.effects);
-    return answer;
-}
-
-Result<AdminAnswer> plan_declarations(const AdminCluster& cluster, const AdminRequest& request) {
-    TRY(auto wanted, requested_declarations(request));
-    TRY(const auto store, open_declarations(cluster, StoreUse::changes));
-    return answer_with_pass(cluster, *store, {.file = std::move(wanted), .is_preview = true});
-}
-
+template <bool Applies>
 Result<AdminAnswer> put_declarations(const AdminCluster& cluster, const AdminRequest& request) {
-    TRY(auto wanted, requested_declarations(request));
-    TRY_VOID(check_not_kept_by_chart(cluster.folder, wanted));
-    TRY(const auto store, open_declarations(cluster, StoreUse::changes));
-    return answer_with_pass(cluster, *store, {.file = std::move(wanted)});
+    TRY(const auto body, api::read_request<api::Declarations>(request.body));
+    TRY(auto wanted, parse_declarations(body.text, "/text"));
+    TRY(const auto answer,
+        Applies ? replace_declarations(cluster, std::move(wanted), *body.against_declarations)
+                : preview_declarations(cluster, std::move(wanted), true));
+    return AdminAnswer{api::write(answer.report), answer.event};
 }
 
 Result<AdminAnswer> get_overrides(const AdminCluster& cluster, const AdminRequest& /*request*/) {
     TRY(const auto store, open_declarations(cluster, StoreUse::reads));
     TRY(const auto state, DeclaredState::load(*store));
-    AdminAnswer answer;
-    answer.body["declarations_outdated"] = state.record.standing == Standing::outdated;
-    answer.body["overrides"] = Json::arrayValue;
+    api::Overrides answer{.declarations_outdated = state.record.standing == Standing::outdated};
     for (const auto& [name, description] : listed_overrides(state.record)) {
-        answer.body["overrides"].append(
-            json_object({{"name", name}, {"description", description}}));
+        answer.overrides.push_back({name, description});
     }
-    return answer;
+    return AdminAnswer{api::write(answer)};
 }
 
 Result<AdminAnswer> post_override_drop(const AdminCluster& cluster, const AdminRequest& request) {
-    const JsonView body(request.body);
-    TRY_VOID(body.only({"names"}));
-    TRY(const auto names, body.strings("names"));
-    if (names.empty()) {
+    TRY(const auto body, api::read_request<api::OverrideNames>(request.body));
+    if (body.names.empty()) {
         return fail(ErrorKind::invalid, "/names: expected the name of at least one override");
     }
     TRY(const auto store, open_declarations(cluster, StoreUse::changes));
     TRY(auto state, DeclaredState::load(*store));
-    TRY_VOID(drop_overrides(state.record, names));
+    TRY_VOID(drop_overrides(state.record, body.names));
     TRY_VOID(state.declared);
     TRY_VOID(state.save());
-    TRY(auto answer, answer_with_pass(cluster, *store, {}));
-    answer.event = fmt::format("dropped overrides ({}){}{}", summary_of(names),
-                               answer.event.empty() ? "" : ": ", answer.event);
-    return answer;
+    TRY(const auto answer, answer_with_pass(cluster, *store, {}));
+    return AdminAnswer{api::write(answer.report),
+                       fmt::format("dropped overrides ({}){}{}", summary_of(body.names),
+                                   answer.event.empty() ? "" : ": ", answer.event)};
 }
 
 }  // namespace
 
 std::vector<AdminRoute> declaration_routes() {
-    auto put = admin_route("PUT", "/v1/declarations", put_declarations, "putDeclarations",
+    auto put = admin_route("PUT", "/v1/declarations", put_declarations<true>, "putDeclarations",
                            "Replaces the declared topics, users, ACLs and quotas, and applies them",
                            "DeclarationReport", "Declarations");
-    auto plan = admin_route("POST", "/v1/plan/declarations", plan_declarations, "planDeclarations",
-                            "Shows what these declarations would change, and what would be refused",
-                            "DeclarationReport", "Declarations");
+    auto plan =
+        admin_route("POST", "/v1/plan/declarations", put_declarations<false>, "planDeclarations",
+                    "Shows what these declarations would change, and what would be refused",
+                    "DeclarationReport", "Declarations");
     plan.api.route.only_reads = true;
     auto drop = admin_route("POST", "/v1/overrides/drop", post_override_drop, "dropOverrides",
                             "Ends overrides, so that the declared values apply again",

@@ -65,7 +65,7 @@ void Overrides::note_value(const std::string& name, Override entry) {
 }
 
 void Overrides::note_change(const guard::TopicChange& change) {
-    for (const auto& [key, from, to] : change.settings) {
+    for (const auto& [key, from, to, fallback] : change.settings) {
         const auto value = canonical_setting(to.value_or(kAbsent));
         note_value(topic_path(change.topic) + "/" + key,
                    {.value = value,
@@ -76,7 +76,7 @@ void Overrides::note_change(const guard::TopicChange& change) {
 }
 
 void Overrides::note_change(const guard::GroupChange& change) {
-    for (const auto& [key, from, to] : change.settings) {
+    for (const auto& [key, from, to, fallback] : change.settings) {
         const auto value = canonical_setting(to.value_or(kAbsent));
         note_value(group_path(change.group) + "/" + key,
                    {.value = value,
@@ -201,7 +201,7 @@ guard::Effects Overrides::ended_by(const std::function<void()>& note) {
             effects.push_back({.object = "override " + name,
                                .from = value,
                                .message = fmt::format("this ends an override ({})", description),
-                               .asks = true});
+                               .asks = Risk::irreversible});
         }
     }
     return effects;

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "common/base/collect.hpp"
 #include "common/base/json.hpp"
 #include "common/base/json_array.hpp"
 #include "common/base/text.hpp"
@@ -28,20 +29,16 @@ Result<AdminAnswer> get_group_settings(const AdminCluster& cluster, const AdminR
     const auto group = coordinator::text_of(request.http, "group");
     ClusterKafka kafka(cluster);
     TRY(const auto settings, settings_of_group(kafka, group));
-    AdminAnswer answer;
-    answer.body["group"] = group;
-    answer.body["settings"] = json_array(settings, config_entry_json);
-    return answer;
+    return AdminAnswer{
+        api::write(api::GroupSettings{group, to_vector(settings, config_entry_message)})};
 }
 
 template <bool Applies>
 Result<AdminAnswer> alter_group(const AdminCluster& cluster, const AdminRequest& request) {
-    const JsonView body(request.body);
-    TRY_VOID(body.only({"group", "config", "unset", "accept_loss", "accept_effects"}));
-    TRY(const auto group, body.string("group"));
-    TopicAlterOptions options;
-    TRY(options.config, requested_config(request.body));
-    TRY(options.unset, body.strings("unset"));
+    TRY(const auto body, api::read_request<api::GroupAlterRequest>(request.body));
+    const auto& group = body.group;
+    TopicAlterOptions options{.unset = *body.unset};
+    TRY(options.config, requested_config(*body.config));
     ClusterKafka kafka(cluster);
     TRY(const auto present, settings_of_group(kafka, group));
     TRY(const auto change, plan_group_change(group, present, options));
@@ -49,25 +46,19 @@ Result<AdminAnswer> alter_group(const AdminCluster& cluster, const AdminRequest&
     changes.groups.assign(change.settings.empty() ? 0 : 1, change);
     const bool does = Applies && !changes.groups.empty();
     TRY(const auto effects, make_requested_changes(cluster, kafka, request, changes, !does));
-    AdminAnswer answer{.body = topic_change_json("", {.settings = change.settings}, does)};
-    answer.body.removeMember("topic");
-    answer.body.removeMember("partitions");
-    answer.body["group"] = group;
-    answer.body["losses"] = answer.body["warnings"] = Json::arrayValue;
-    for (const auto& effect : effects) {
-        if (effect.kind == guard::EffectKind::loses_records) {
-            answer.body["losses"].append(effect.key + ": " + effect.message);
-        }
-    }
-    add_effects(answer.body, effects);
+    api::GroupAlteration answer{.group = group,
+                                .altered = does,
+                                .config = setting_messages(change.settings),
+                                .summary = describe_group_change(change),
+                                .losses = losses_in(effects)};
+    add_effects(answer.warnings, answer.effects, effects);
     if (!Applies) {
-        answer.body["preview"] = to_json_value(alteration_preview(answer.body));
+        answer.preview = alteration_preview("group " + group, {.settings = change.settings});
+        add_effects(answer.preview.edit(), effects);
     }
-    if (does) {
-        answer.event =
-            fmt::format("altered group {}: {}", group, join(describe_group_change(change), ", "));
-    }
-    return answer;
+    return AdminAnswer{
+        api::write(answer),
+        does ? fmt::format("altered group {}: {}", group, join(answer.summary, ", ")) : ""};
 }
 
 }  // namespace

@@ -95,50 +95,31 @@ Json::Value group_json(const Group& group, const GroupPartitionPage& page) {
     return out;
 }
 
-Json::Value reset_json(const std::string& group, const std::vector<OffsetMove>& moves, bool done) {
-    Json::Value out;
-    out["group"] = group;
-    out["reset"] = done;
-    out["partitions"] = Json::arrayValue;
+api::GroupReset reset_message(const std::string& group, const std::vector<OffsetMove>& moves,
+                              bool done) {
+    api::GroupReset out{.group = group, .reset = done};
     for (const auto& move : moves) {
-        Json::Value entry;
-        entry["topic"] = move.topic;
-        entry["partition"] = move.partition;
-        entry["from"] = or_null(move.from);
-        entry["to"] = Json::Int64{move.to};
-        if (move.from_in_log) {
-            entry["from_in_log"] = Json::Int64{*move.from_in_log};
-        }
-        out["partitions"].append(std::move(entry));
+        out.partitions.push_back(
+            {move.topic, move.partition, move.from, move.from_in_log, move.to});
         if (move.passed_over > 0) {
-            out["passed_over"] = out["passed_over"].asInt64() + move.passed_over;
+            out.passed_over.edit() += move.passed_over;
         }
     }
     return out;
 }
 
-Result<std::vector<OffsetMove>> read_offset_moves(const JsonView& reset) {
-    TRY(const auto entries, reset.objects("partitions"));
+Result<std::vector<OffsetMove>> requested_moves(const api::GroupResetRequest& request) {
     std::vector<OffsetMove> moves;
-    for (const auto& entry : entries) {
-        TRY_VOID(entry.only({"topic", "partition", "from", "from_in_log", "to"}));
-        OffsetMove move;
-        TRY(move.topic, entry.string("topic"));
-        TRY(const auto partition, entry.integer("partition"));
-        TRY(move.to, entry.integer("to"));
-        if (entry.has("from")) {
-            TRY(move.from, entry.integer("from"));
-        }
-        if (entry.has("from_in_log")) {
-            TRY(move.from_in_log, entry.integer("from_in_log"));
-        }
-        if (partition < 0 || partition > std::numeric_limits<std::int32_t>::max() || move.to < 0) {
+    for (const auto& [topic, partition, from, from_in_log, to] : request.partitions) {
+        if (!std::in_range<std::int32_t>(partition)) {
             return fail(ErrorKind::invalid,
-                        fmt::format("/partitions/{}: the partition or the offset is out of range",
-                                    moves.size()));
+                        fmt::format("/partitions/{}: the partition is out of range", moves.size()));
         }
-        move.partition = static_cast<std::int32_t>(partition);
-        moves.push_back(std::move(move));
+        auto& move = moves.emplace_back(
+            OffsetMove{.topic = topic, .partition = static_cast<std::int32_t>(partition)});
+        move.from = from.optional();
+        move.from_in_log = from_in_log.optional();
+        move.to = to;
     }
     if (moves.empty()) {
         return fail(

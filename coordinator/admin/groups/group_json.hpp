@@ -11,6 +11,7 @@
 #include "common/base/json.hpp"
 #include "coordinator/admin/groups/group.hpp"
 #include "coordinator/admin/groups/offset_reset.hpp"
+#include "coordinator/contract/messages.hpp"
 
 namespace ballast {
 
@@ -25,8 +26,9 @@ struct GroupPartitionPage {
 // The member `next` is "TOPIC:PARTITION" if more partitions follow, and null otherwise.
 Json::Value group_json(const Group& group, const GroupPartitionPage& page);
 
-Json::Value reset_json(const std::string& group, const std::vector<OffsetMove>& moves, bool done);
-// Reads the member `partitions` of what reset_json() makes. Errors: invalid.
-Result<std::vector<OffsetMove>> read_offset_moves(const JsonView& reset);
+api::GroupReset reset_message(const std::string& group, const std::vector<OffsetMove>& moves,
+                              bool done);
+// Errors: invalid.
+Result<std::vector<OffsetMove>> requested_moves(const api::GroupResetRequest& request);
 
 }  // namespace ballast

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "common/base/advice.hpp"
+#include "common/base/collect.hpp"
 #include "common/base/json.hpp"
 #include "common/base/json_null.hpp"
 #include "common/base/plural.hpp"
@@ -195,22 +196,20 @@ Result<AdminAnswer> plan_group_reset(const AdminCluster& cluster, const AdminReq
     GroupReader reader(broker_agents(cluster), kGroupLimit);
     TRY(const auto group, group_to_reset(reader, body, false));
     TRY(const auto moves, plan_reset(reader.brokers(), group, topics, target));
-    AdminAnswer answer{.body = reset_json(name, moves, false)};
-    add_effects(answer.body, effects_of(offset_change(group, moves)));
-    for (const auto& warning : timestamp_warnings(moves)) {
-        answer.body["warnings"].append(warning);
-    }
-    answer.body["preview"] = to_json_value(reset_preview(answer.body));
-    return answer;
+    auto answer = reset_message(name, moves, false);
+    answer.warnings = timestamp_warnings(moves);
+    const auto effects = effects_of(offset_change(group, moves));
+    answer.effects = to_vector(effects, effect_message);
+    answer.preview = reset_preview(answer);
+    add_effects(answer.preview.edit(), effects);
+    return AdminAnswer{api::write(answer)};
 }
 
-// It takes offsets instead of a target, so that it commits what the caller has reviewed, even if
-// the log has grown since.
 Result<AdminAnswer> post_group_reset(const AdminCluster& cluster, const AdminRequest& request) {
     const JsonView body(request.body);
-    TRY_VOID(body.only({"group", "partitions", "create"}));
-    TRY(const auto name, body.string("group"));
-    TRY(auto planned, read_offset_moves(body));
+    TRY(const auto reset, api::read_request<api::GroupResetRequest>(request.body));
+    const auto& name = reset.group;
+    TRY(auto planned, requested_moves(reset));
     GroupReader reader(broker_agents(cluster), kGroupLimit);
     TRY(const auto group, group_to_reset(reader, body, true));
     TRY(const auto moves, recheck_reset(reader.brokers(), group, std::move(planned)));
@@ -218,33 +217,30 @@ Result<AdminAnswer> post_group_reset(const AdminCluster& cluster, const AdminReq
     TRY(const auto approved, guard::approve(offset_change(group, moves), {.loss = true}));
     TRY_VOID(commit_offsets(reader.brokers(), group, approved));
     const auto costs = consequences(moves, false);
-    return AdminAnswer{.body = reset_json(name, moves, true),
+    return AdminAnswer{.body = api::write(reset_message(name, moves, true)),
                        .event = fmt::format("reset the offsets of group {} in {}{}", name,
                                             counted(moves.size(), "partition"),
                                             costs.empty() ? "" : ": " + costs)};
 }
 
-Json::Value deletion_json(const Group& group, bool done) {
-    return json_object({{"group", group.name},
-                        {"deleted", done},
-                        {"partition_count", Json::Int64{std::ssize(group.partitions)}}});
-}
-
 Result<AdminAnswer> plan_group_deletion(const AdminCluster& cluster, const AdminRequest& request) {
-    const JsonView body(request.body);
-    TRY_VOID(body.only({"group"}));
-    TRY(const auto name, body.string("group"));
+    TRY(const auto body, api::read_request<api::GroupDeletionPlanRequest>(request.body));
     GroupReader reader(broker_agents(cluster), kGroupLimit);
-    TRY(const auto group, group_to_delete(reader, name));
-    AdminAnswer answer{.body = deletion_json(group, false)};
-    auto preview = group_deletion_preview(answer.body);
+    TRY(const auto group, group_to_delete(reader, body.group));
+    Preview preview{
+        .object = "group " + group.name,
+        .summary = {fmt::format("This deletes the group {} and its committed offsets in {}.",
+                                group.name, counted(group.partitions.size(), "partition"))},
+        .notes = {"Consumers that join it later start where their auto.offset.reset says."}};
+    auto effects = effects_of(guard::GroupDeletion{group.name});
     if (const auto lag = lag_of(group); lag.unknown || lag.records.value_or(0) > 0) {
-        preview.losses.push_back(fmt::format(
-            "the group has not read {}, which a consumer that starts at the end never reads",
-            lag.unknown ? "an unknown number of records" : counted(*lag.records, "record")));
+        effects.front().message += fmt::format(
+            "; the group has not read {}, which a consumer that starts at the end never reads",
+            lag.unknown ? "an unknown number of records" : counted(*lag.records, "record"));
     }
-    answer.body["preview"] = to_json_value(preview);
-    return answer;
+    add_effects(preview, effects);
+    return AdminAnswer{
+        api::write(api::GroupDeletion{preview, group.name, false, std::ssize(group.partitions)})};
 }
 
 Result<AdminAnswer> remove_group(const AdminCluster& cluster, const AdminRequest& request) {
@@ -260,7 +256,10 @@ Result<AdminAnswer> remove_group(const AdminCluster& cluster, const AdminRequest
     TRY(const auto group, group_to_delete(reader, name));
     TRY(const auto approved, guard::approve(guard::GroupDeletion{name}, {.loss = true}));
     TRY_VOID(delete_group(reader.brokers(), group, approved));
-    return AdminAnswer{.body = deletion_json(group, true), .event = "deleted group " + name};
+    return AdminAnswer{
+        .body = api::write(api::GroupDeletion{
+            .group = name, .deleted = true, .partition_count = std::ssize(group.partitions)}),
+        .event = "deleted group " + name};
 }
 
 }  // namespace

@@ -45,17 +45,16 @@ Result<AdminAnswer> get_broker_settings(const AdminCluster& cluster, const Admin
                             kafka::decode_describe_configs, limit);
     };
     TRY(auto resources, ask_any_broker<std::vector<kafka::ResourceConfig>>(std::move(agents), ask));
-    AdminAnswer answer;
-    answer.body["settings"] = Json::arrayValue;
+    api::BrokerSettings answer;
     for (auto& resource : resources) {
         TRY_VOID(kafka::check_error(resource.error, resource.message));
         std::ranges::sort(resource.entries, {}, &kafka::ConfigEntry::name);
         for (auto& entry : resource.entries) {
             reveal_acl_default(cluster, entry);
-            answer.body["settings"].append(config_entry_json(entry));
+            answer.settings.push_back(config_entry_message(entry));
         }
     }
-    return answer;
+    return AdminAnswer{api::write(answer)};
 }
 
 }  // namespace

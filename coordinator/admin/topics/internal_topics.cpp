@@ -70,7 +70,7 @@ std::optional<InternalTopicHarm> harm_of_change(const kafka::Topic& topic, std::
         change.adds_partitions() && !harm.empty()) {
         return InternalTopicHarm{"add partitions to it", std::move(harm)};
     }
-    for (const auto& [key, from, to] : change.settings) {
+    for (const auto& [key, from, to, fallback] : change.settings) {
         // Retention does not apply to a topic that is only compacted.
         const bool is_limit =
             (key == "retention.ms" || key == "retention.bytes") && policy != "compact";

@@ -79,7 +79,9 @@ Result<void> match_groups(KafkaAdmin& kafka, Inventory& wanted, Inventory& prese
 Result<AdminAnswer> import_or_plan(const AdminCluster& cluster, const AdminRequest& request,
                                    bool applies) {
     const JsonView body(request.body);
-    TRY_VOID(body.only({"inventory", "prune", "accept_loss", "accept_effects"}));
+    TRY_VOID(
+        body.only({"inventory", "prune", "accept_loss", "accept_effects", "accept_irreversible",
+                   "accept_less_security", "allow_unavailable", "allow_lockout"}));
     TRY_VOID(body.object("inventory"));
     TRY(auto wanted, coordinator::inventory_from_json(request.body["inventory"]));
     const auto host_warning = coordinator::null_host_warning(request.body["inventory"]);
@@ -112,18 +114,19 @@ Result<AdminAnswer> import_or_plan(const AdminCluster& cluster, const AdminReque
                                          effect.key, effect.message));
         }
     }
-    AdminAnswer answer;
-    answer.body["changes"] = import_json(changes, plans);
-    answer.body["summary"] = text_array(describe_import(changes, plans));
-    answer.body["losses"] = text_array(losses);
-    answer.body["warnings"] = answer.body["postponed"] = text_array(changes.postponed);
+    api::ImportResult result{.summary = describe_import(changes, plans),
+                             .losses = std::move(losses),
+                             .warnings = changes.postponed,
+                             .postponed = changes.postponed,
+                             .has_changes = !changes.is_empty(),
+                             .applied = does,
+                             .next = next};
     if (!host_warning.empty()) {
-        answer.body["warnings"].append(host_warning);
+        result.warnings.push_back(host_warning);
     }
-    add_effects(answer.body, effects);
-    answer.body["has_changes"] = !changes.is_empty();
-    answer.body["applied"] = does;
-    answer.body["next"] = next ? Json::Value(*next) : Json::Value();
+    add_effects(result.warnings, result.effects, effects);
+    AdminAnswer answer{api::write(result)};
+    answer.body["changes"] = import_json(changes, plans);
     if (does) {
         answer.event = fmt::format(
             "imported metadata: {} topic(s) created, {} altered, {} broker setting(s) and {} "

@@ -61,7 +61,7 @@ Result<void> TopicClient::check_message_limit(const guard::TopicCreation& topic)
 }
 
 Result<void> TopicClient::check_message_limit(const guard::TopicChange& wanted) {
-    for (const auto& [name, from, to] : wanted.settings) {
+    for (const auto& [name, from, to, fallback] : wanted.settings) {
         if (name == kMessageLimitKey && to && parse_integer(*to) > parse_integer(from)) {
             TRY_VOID(check_message_limit(wanted.topic, *to));
         }

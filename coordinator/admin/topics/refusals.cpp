@@ -54,7 +54,7 @@ constexpr std::array kReasons{
            {},
            ErrorKind::refused,
            "the topic already exists",
-           "a pending deletion completes once all brokers with its replicas are running",
+           "",
            "{if_not_exists} accepts an existing topic"},
     Reason{37, Deed::create, ErrorKind::invalid, "the number of partitions is invalid", "",
            "without {partitions}, the brokers' num.partitions applies"},

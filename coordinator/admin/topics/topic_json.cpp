@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "common/base/json.hpp"
-#include "common/base/json_array.hpp"
+#include <fmt/format.h>
+#include "common/base/collect.hpp"
 #include "common/base/setting_value.hpp"
 #include "common/document/secrets.hpp"
 
@@ -20,15 +20,6 @@ bool is_wanted(const kafka::Partition& partition, std::optional<int> min_isr,
     const bool none_to_spare = in_sync < minimum || (in_sync == minimum && replicas > minimum);
     return !filter.any() || (filter.under_replicated && in_sync < replicas) ||
            (filter.at_min_isr && none_to_spare) || (filter.unavailable && partition.leader < 0);
-}
-
-void add_log_members(const PartitionLogs& logs, std::int32_t partition, Json::Value& out) {
-    const auto found = logs.find(partition);
-    const bool is_known = found != logs.end() && found->second.problem.empty();
-    out["log_start_offset"] = is_known ? Json::Value(found->second.start) : Json::Value();
-    out["log_end_offset"] = is_known ? Json::Value(found->second.end) : Json::Value();
-    out["bytes"] =
-        is_known && found->second.bytes ? Json::Value(*found->second.bytes) : Json::Value();
 }
 
 const char* config_source_name(kafka::ConfigSource source) {
@@ -50,78 +41,68 @@ const char* config_source_name(kafka::ConfigSource source) {
 
 }  // namespace
 
-Result<std::map<std::string, std::string>> requested_config(const Json::Value& body) {
-    std::map<std::string, std::string> config;
-    if (!JsonView(body).has("config")) {
-        return config;
-    }
-    TRY(const auto settings, JsonView(body).object("config"));
-    for (const auto& name : body["config"].getMemberNames()) {
-        TRY(const auto value, settings.string(name.c_str()));
-        config[name] = in_kafka_units(name, value);
+Result<api::TextMap> requested_config(api::TextMap config) {
+    for (auto& [name, value] : config) {
+        value = in_kafka_units(name, value);
+        const auto text = trim(value);
+        if (name.ends_with(".ms") && !text.empty() && is_digit(text.front()) &&
+            !parse_integer(text)) {
+            return fail(
+                ErrorKind::invalid,
+                fmt::format("{}: '{}' is not a duration; write whole numbers with the units "
+                            "ms, s, m, h or d and no blank, such as 7d or 1d12h",
+                            name, value));
+        }
     }
     return config;
 }
 
-Json::Value config_entry_json(const kafka::ConfigEntry& entry) {
-    Json::Value out;
-    out["name"] = entry.name;
-    out["value"] =
-        entry.value ? Json::Value(document::shown_value(entry.name, *entry.value)) : Json::Value();
-    out["is_secret"] = entry.sensitive;
-    out["source"] = config_source_name(entry.source);
-    return out;
+api::BrokerSetting config_entry_message(const kafka::ConfigEntry& entry) {
+    return {.name = entry.name,
+            .value = entry.value ? api::Maybe(document::shown_value(entry.name, *entry.value))
+                                 : std::nullopt,
+            .is_secret = entry.sensitive,
+            .source = config_source_name(entry.source)};
 }
 
-Json::Value topic_summary_json(const kafka::Topic& topic,
-                               const kafka::ReplicationFactors& targets) {
-    return json_object({{"name", topic.name},
-                        {"partitions", Json::Int64{std::ssize(topic.partitions)}},
-                        {"replication_factor", kafka::replication_factor(topic, targets)},
-                        {"internal", kafka::is_internal(topic)}});
-}
-
-Json::Value topic_json(const TopicDescription& description, const PartitionFilter& filter,
-                       const kafka::ReplicationFactors& targets, const PartitionLogs& logs) {
-    auto out = topic_summary_json(description.topic, targets);
-    out["id"] = description.topic.id.text();
-    out["partition_count"] = Json::Int64{std::ssize(description.topic.partitions)};
-    out["partitions"] = Json::arrayValue;
-    for (const auto& partition : description.topic.partitions) {
+api::TopicDescription topic_message(const TopicDescription& description,
+                                    const PartitionFilter& filter,
+                                    const kafka::ReplicationFactors& targets,
+                                    const PartitionLogs& logs) {
+    const auto& topic = description.topic;
+    api::TopicDescription out{.id = topic.id.text(),
+                              .name = topic.name,
+                              .internal = kafka::is_internal(topic),
+                              .partition_count = std::ssize(topic.partitions),
+                              .replication_factor = kafka::replication_factor(topic, targets),
+                              .config = description.config,
+                              .settings = to_vector(description.settings, config_entry_message),
+                              .config_error = description.config_failure};
+    for (const auto& partition : topic.partitions) {
         const auto min_isr = description.min_isr_of(partition);
         if (!is_wanted(partition, min_isr, filter)) {
             continue;
         }
-        Json::Value entry;
-        entry["id"] = partition.index;
-        entry["leader"] = partition.leader;
-        entry["replicas"] = json_array(partition.replicas);
-        entry["isr"] = json_array(partition.isr);
-        entry["min_isr"] = or_null(min_isr);
-        add_log_members(logs, partition.index, entry);
-        out["partitions"].append(std::move(entry));
+        const auto log = logs.find(partition.index);
+        const bool is_known = log != logs.end() && log->second.problem.empty();
+        out.partitions.push_back(
+            {.id = partition.index,
+             .leader = partition.leader,
+             .replicas = {partition.replicas.begin(), partition.replicas.end()},
+             .isr = {partition.isr.begin(), partition.isr.end()},
+             .log_start_offset = is_known ? api::Maybe(log->second.start) : std::nullopt,
+             .log_end_offset = is_known ? api::Maybe(log->second.end) : std::nullopt,
+             .bytes = is_known ? log->second.bytes : std::nullopt,
+             .min_isr = min_isr});
     }
-    out["config"] = Json::objectValue;
-    for (const auto& [name, value] : description.config) {
-        out["config"][name] = value;
-    }
-    out["settings"] = json_array(description.settings, config_entry_json);
-    out["config_error"] = description.config_failure;
     return out;
 }
 
-Json::Value topic_change_json(const std::string& topic, const TopicChange& change, bool done) {
-    Json::Value out;
-    out["topic"] = topic;
-    out["altered"] = done;
-    out["partitions"]["from"] = change.partitions_from;
-    out["partitions"]["to"] = change.partitions_to;
-    out["config"] = json_array(change.settings, [](const auto& setting) {
-        return json_object(
-            {{"name", setting.name}, {"from", setting.from}, {"to", or_null(setting.to)}});
+std::vector<api::SettingAlteration> setting_messages(
+    const std::vector<guard::SettingChange>& settings) {
+    return to_vector(settings, [](const guard::SettingChange& setting) {
+        return api::SettingAlteration{setting.name, setting.from, setting.to};
     });
-    out["summary"] = text_array(describe_topic_change(change));
-    return out;
 }
 
 }  // namespace ballast

@@ -8,6 +8,7 @@
 #include "coordinator/admin/topics/partition_logs.hpp"
 #include "coordinator/admin/topics/topic_change.hpp"
 #include "coordinator/admin/topics/topic_client.hpp"
+#include "coordinator/contract/messages.hpp"
 
 namespace ballast {
 
@@ -20,16 +21,16 @@ struct PartitionFilter {
     bool any() const { return under_replicated || at_min_isr || unavailable; }
 };
 
-Json::Value topic_summary_json(const kafka::Topic& topic,
-                               const kafka::ReplicationFactors& targets = {});
-Json::Value topic_json(const TopicDescription& description, const PartitionFilter& filter,
-                       const kafka::ReplicationFactors& targets = {},
-                       const PartitionLogs& logs = {});
+api::TopicDescription topic_message(const TopicDescription& description,
+                                    const PartitionFilter& filter,
+                                    const kafka::ReplicationFactors& targets = {},
+                                    const PartitionLogs& logs = {});
 // Describes a setting of a topic or a broker, without secrets.
-Json::Value config_entry_json(const kafka::ConfigEntry& entry);
-Json::Value topic_change_json(const std::string& topic, const TopicChange& change, bool done);
+api::BrokerSetting config_entry_message(const kafka::ConfigEntry& entry);
+std::vector<api::SettingAlteration> setting_messages(
+    const std::vector<guard::SettingChange>& settings);
 
 // The member `config` of a request, in Kafka's units. Errors: invalid.
-Result<std::map<std::string, std::string>> requested_config(const Json::Value& body);
+Result<api::TextMap> requested_config(api::TextMap config);
 
 }  // namespace ballast

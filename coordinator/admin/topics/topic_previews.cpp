@@ -7,8 +7,10 @@
 #include <functional>
 #include <utility>
 
+#include <ranges>
 #include "common/base/clock.hpp"
 #include "common/base/plural.hpp"
+#include "common/base/setting_value.hpp"
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
 #include "common/cluster/limits.hpp"
@@ -68,13 +70,32 @@ bool has_all_sizes(const TopicDescription& topic, const PartitionLogs& logs) {
     });
 }
 
+// It is empty if the change leaves the setting alone, or if its default is not known.
+std::string next_value(const guard::TopicChange& change, std::string_view key) {
+    const auto setting = std::ranges::find(change.settings, key, &guard::SettingChange::name);
+    return setting == change.settings.end()
+               ? ""
+               : std::string(trim(setting->to.value_or(setting->fallback.value_or(""))));
+}
+
+// Adds the records that a new limit can delete now. By size, that is any in a partition above it.
+void add_expiring(const guard::Effect& limit, const PartitionLogs& logs,
+                  guard::Truncation& expiring) {
+    const auto most = parse_integer(limit.to).value_or(-1);
+    for (const auto& [partition, log] : logs) {
+        const auto before = limit.key == "retention.ms" ? log.at_time
+                            : limit.key == "retention.bytes" && log.bytes.value_or(0) > most
+                                ? log.end
+                                : log.start;
+        if (most >= 0 && log.problem.empty() && before > log.start) {
+            expiring.offsets[partition] = std::max(expiring.offsets[partition], before);
+        }
+    }
+}
+
 // In milliseconds since 1970, or -1 if the change sets no limit by time.
 std::int64_t oldest_kept_time(const guard::TopicChange& change) {
-    const auto setting =
-        std::ranges::find(change.settings, "retention.ms", &guard::SettingChange::name);
-    const auto limit = setting == change.settings.end()
-                           ? -1
-                           : parse_integer(trim(setting->to.value_or(""))).value_or(-1);
+    const auto limit = parse_integer(next_value(change, "retention.ms")).value_or(-1);
     const auto now = SystemClock().wall().time_since_epoch() / std::chrono::milliseconds{1};
     return limit < 0 ? -1 : std::max<std::int64_t>(now - limit, 0);
 }
@@ -111,6 +132,37 @@ std::optional<std::int64_t> read_broker_number(AskedBrokers& brokers, std::int32
     return found && !found->empty() && !found->front().entries.empty()
                ? parse_integer(found->front().entries.front().value.value_or(""))
                : std::nullopt;
+}
+
+void add_broker_defaults(const AdminCluster& cluster, guard::TopicChange& change) {
+    if (std::ranges::all_of(change.settings,
+                            [](const auto& setting) { return setting.to.has_value(); })) {
+        return;
+    }
+    const kafka::DescribeConfigs question{
+        .resources = {{.resource = {kafka::ResourceType::topic, change.topic},
+                       .keys = std::nullopt}},
+        .synonyms = true};
+    const auto found = ask_any_broker<std::vector<kafka::ResourceConfig>>(
+        broker_agents(cluster),
+        [&](auto& exchange, auto limit) { return ask_configs(exchange, question, limit); });
+    for (const auto& entry :
+         found && !found->empty() ? found->front().entries : std::vector<kafka::ConfigEntry>()) {
+        const auto setting =
+            std::ranges::find(change.settings, entry.name, &guard::SettingChange::name);
+        // The synonyms come in the order of their precedence.
+        const auto next =
+            std::ranges::find_if(entry.synonyms, [](const kafka::ConfigSynonym& synonym) {
+                return synonym.source != kafka::ConfigSource::topic && synonym.value;
+            });
+        if (setting != change.settings.end() && !setting->to && next != entry.synonyms.end()) {
+            const auto* const unit = next->name.ends_with(".hours")     ? "h"
+                                     : next->name.ends_with(".minutes") ? "m"
+                                                                        : "";
+            setting->fallback = in_kafka_units(
+                entry.name, *next->value + (next->value->starts_with('-') ? "" : unit));
+        }
+    }
 }
 
 TopicReaders find_readers(const AdminCluster& cluster, const guard::Truncation& change,
@@ -162,8 +214,10 @@ Preview deletion_preview(const AdminCluster& cluster, AskedBrokers& brokers,
     Preview preview{
         .object = "topic " + name,
         .summary = {fmt::format("This deletes the topic {} and all its records.", name)},
-        .losses = {"the topic has " + describe_contents(topic, logs)},
-        .confirmation = "This cannot be undone."};
+    };
+    auto effects = effects_of(guard::TopicDeletion{name, topic.topic.id});
+    effects.front().message += "; the topic has " + describe_contents(topic, logs);
+    add_effects(preview, effects);
     if (auto harm = internal_topic_harm(topic.topic, Deed::remove); !harm.empty()) {
         preview.losses.push_back(std::move(harm));
     }
@@ -179,33 +233,46 @@ Preview deletion_preview(const AdminCluster& cluster, AskedBrokers& brokers,
                       [](const auto& one) { return std::pair(-one.second, one.first); });
     preview.summary.push_back(
         fmt::format("It is read by {}.", counted(groups.size(), "consumer group")));
-    auto& table = preview.tables.emplace_back(PreviewTable{{"Group", "Unread records"}});
+    PreviewTable table{{"Group", "Unread records"}};
     for (const auto& [group, unread] : groups) {
         table.rows.push_back({group, std::to_string(unread)});
     }
+    add_table(preview, std::move(table));
     return preview;
 }
 
-std::vector<std::string> losses_with_amounts(const AdminCluster& cluster,
-                                             const TopicDescription& topic,
-                                             const guard::TopicChange& change,
-                                             const guard::Effects& effects) {
+void add_effects_with_amounts(const AdminCluster& cluster, const TopicDescription& topic,
+                              const guard::TopicChange& change, guard::Effects effects,
+                              Preview& preview) {
     TopicClient client(broker_agents(cluster), {});
     PartitionLogs logs;
-    if (const auto current = client.read(change.topic)) {
+    const auto is_loss = [](const guard::Effect& effect) { return effect.risk() == Risk::loss; };
+    if (const auto current =
+            std::ranges::any_of(effects, is_loss) ? client.read(change.topic) : kafka::Topic();
+        current && !current->partitions.empty()) {
         client.brokers().set_limit(kPreviewReadLimit);
         logs = read_partition_logs(client.brokers(), *current, oldest_kept_time(change));
         add_log_sizes(client.brokers(), change.topic, logs);
     }
-    std::vector<std::string> losses;
-    for (const auto& effect : effects) {
-        if (effect.kind == guard::EffectKind::loses_records) {
-            losses.push_back(fmt::format("{}: {}; {}", effect.key, effect.message,
-                                         logs.empty() ? "the size of the topic could not be read"
-                                                      : describe_exposure(topic, effect, logs)));
+    guard::Truncation expiring{change.topic};
+    for (auto& effect : effects | std::views::filter(is_loss)) {
+        const guard::Effect limit{.key = effect.key, .to = next_value(change, effect.key)};
+        effect.message += "; " + (logs.empty() ? "the size of the topic could not be read"
+                                               : describe_exposure(topic, limit, logs));
+        add_expiring(limit, logs, expiring);
+    }
+    add_effects(preview, effects);
+    const auto readers =
+        expiring.offsets.empty() ? TopicReaders() : find_readers(cluster, expiring, logs);
+    for (const auto& [group, unread] : readers.unread) {
+        if (unread > 0) {
+            preview.losses.push_back(
+                fmt::format("the group {} has not read up to {} of them", group, unread));
         }
     }
-    return losses;
+    if (!readers.gap.empty()) {
+        preview.warnings.push_back("more groups may have unread records: " + readers.gap);
+    }
 }
 
 std::string describe_contents(const TopicDescription& topic, const PartitionLogs& logs) {

@@ -30,11 +30,13 @@ Preview creation_preview(AskedBrokers& brokers, const guard::TopicCreation& topi
 Preview deletion_preview(const AdminCluster& cluster, AskedBrokers& brokers,
                          const TopicDescription& topic);
 
-// Returns one line for each effect that loses records.
-std::vector<std::string> losses_with_amounts(const AdminCluster& cluster,
-                                             const TopicDescription& topic,
-                                             const guard::TopicChange& change,
-                                             const guard::Effects& effects);
+// Adds the effects, each loss with its amount, and the groups that have not read those records.
+void add_effects_with_amounts(const AdminCluster& cluster, const TopicDescription& topic,
+                              const guard::TopicChange& change, guard::Effects effects,
+                              Preview& preview);
+
+// Gives the settings that the change removes the value that then applies, if a broker reports it.
+void add_broker_defaults(const AdminCluster& cluster, guard::TopicChange& change);
 
 // These say how much of the logs a deletion, or a new value of a setting, can affect. Pure.
 std::string describe_contents(const TopicDescription& topic, const PartitionLogs& logs);

@@ -43,18 +43,6 @@ Result<std::string> checked_topic_name(std::string name) {
     return name;
 }
 
-Result<std::optional<int>> optional_count(const JsonView& body, const char* key,
-                                          std::int64_t most) {
-    if (!body.has(key)) {
-        return std::optional<int>();
-    }
-    TRY(const auto count, body.integer(key));
-    if (count < 1 || count > most) {
-        return fail(ErrorKind::invalid, fmt::format("/{}: must be from 1 to {}", key, most));
-    }
-    return std::optional(static_cast<int>(count));
-}
-
 // After scaling, Kafka applies its old default until its nodes restart, so the default of the
 // cluster configuration is passed explicitly. Returns -1 to leave the choice to Kafka.
 int default_replication_factor(const AdminCluster& cluster) {
@@ -73,10 +61,10 @@ int default_replication_factor(const AdminCluster& cluster) {
 // The topics are worth showing even if no controller answers.
 kafka::ReplicationFactors target_factors(const AdminCluster& cluster, TopicClient& client,
                                          std::span<const kafka::Topic> topics,
-                                         Json::Value& warnings) {
+                                         api::Names& warnings) {
     auto targets = client.target_factors(topics);
     if (!targets) {
-        warnings.append(
+        warnings.push_back(
             "the replication factor of a topic that is being reassigned may be too high, because "
             "the reassignments cannot be listed: " +
             targets.error().message);
@@ -88,13 +76,11 @@ kafka::ReplicationFactors target_factors(const AdminCluster& cluster, TopicClien
 
 // Waits so that the next request sees the change at any broker. The change itself was made, so a
 // slow broker is only a warning.
-Json::Value propagation_warnings(TopicClient& client, const std::string& topic, bool exists) {
+api::Names propagation_warnings(TopicClient& client, const std::string& topic, bool exists) {
     constexpr std::chrono::seconds kPatience{10};
-    Json::Value warnings(Json::arrayValue);
-    if (!client.wait_until_known(topic, exists, kPatience)) {
-        warnings.append("the change has not reached every broker yet");
-    }
-    return warnings;
+    return client.wait_until_known(topic, exists, kPatience)
+               ? api::Names()
+               : api::Names{"the change has not reached every broker yet"};
 }
 
 // Kafka 2.8 says "already exists" of a topic that is being deleted too, but no longer lists it. A
@@ -115,14 +101,17 @@ Result<AdminAnswer> get_topic_list(const AdminCluster& cluster, const AdminReque
                                                 {}, &kafka::Topic::name);
     const auto most = coordinator::integer_or(request.http, "limit", kTopicsPerPage);
     const std::span page(first, std::ranges::next(first, most, topics.end()));
-    AdminAnswer answer;
-    answer.body["warnings"] = Json::arrayValue;
-    const auto targets = target_factors(cluster, client, page, answer.body["warnings"]);
-    answer.body["topics"] =
-        json_array(page, [&](const auto& topic) { return topic_summary_json(topic, targets); });
-    const bool is_last = std::ssize(page) == topics.end() - first;
-    answer.body["next"] = is_last ? Json::Value() : Json::Value(page.back().name);
-    return answer;
+    api::TopicList answer;
+    const auto targets = target_factors(cluster, client, page, answer.warnings);
+    answer.topics = to_vector(page, [&](const kafka::Topic& topic) {
+        return api::TopicListTopic{topic.name, std::ssize(topic.partitions),
+                                   kafka::replication_factor(topic, targets),
+                                   kafka::is_internal(topic)};
+    });
+    if (std::ssize(page) != topics.end() - first) {
+        answer.next = page.back().name;
+    }
+    return AdminAnswer{api::write(answer)};
 }
 
 Result<AdminAnswer> get_topic(const AdminCluster& cluster, const AdminRequest& request) {
@@ -136,39 +125,32 @@ Result<AdminAnswer> get_topic(const AdminCluster& cluster, const AdminRequest& r
     if (filter.at_min_isr && !topic.config_failure.empty()) {
         return fail(ErrorKind::unreachable, topic.config_failure);
     }
-    Json::Value warnings(Json::arrayValue);
+    api::Names warnings;
     const auto targets = target_factors(cluster, client, {&topic.topic, 1}, warnings);
     client.brokers().set_limit(std::chrono::seconds{3});
     auto logs = read_partition_logs(client.brokers(), topic.topic);
     add_log_sizes(client.brokers(), name, logs);
-    AdminAnswer answer{.body = topic_json(topic, filter, targets, logs)};
-    const auto remote =
+    auto answer = topic_message(topic, filter, targets, logs);
+    answer.is_tiered = is_tiered(topic);
+    answer.remote_bytes =
         is_tiered(topic) ? read_remote_bytes(client.brokers(), name, logs) : std::nullopt;
-    answer.body["is_tiered"] = is_tiered(topic);
-    answer.body["remote_bytes"] = remote ? Json::Value(*remote) : Json::Value();
-    answer.body["warnings"] = std::move(warnings);
-    return answer;
+    answer.warnings = std::move(warnings);
+    return AdminAnswer{api::write(answer)};
 }
 
 template <bool Applies>
 Result<AdminAnswer> post_topic(const AdminCluster& cluster, const AdminRequest& request) {
-    const JsonView body(request.body);
-    TRY_VOID(body.only(
-        {"name", "partitions", "replication_factor", "config", "if_not_exists", "allow_internal"}));
-    TRY(const auto name, body.string("name"));
-    TRY_VOID(checked_topic_name(name));
-    TRY(const auto partitions, optional_count(body, "partitions", kMaxTopicPartitions));
-    TRY(const auto factor,
-        optional_count(body, "replication_factor", std::numeric_limits<std::int16_t>::max()));
-    TRY(auto config, requested_config(request.body));
-    TRY(const bool may_exist, body.boolean_or("if_not_exists", false));
-    const kafka::CreatableTopic topic{.name = name,
-                                      .partitions = partitions.value_or(-1),
-                                      .replication_factor = static_cast<std::int16_t>(
-                                          factor ? *factor : default_replication_factor(cluster)),
-                                      .assignments = {},
-                                      .configs = std::move(config)};
-    TRY(const bool allows_internal, body.boolean_or("allow_internal", false));
+    TRY(const auto body, api::read_request<api::TopicCreateRequest>(request.body));
+    TRY(const auto name, checked_topic_name(body.name));
+    const bool may_exist = *body.if_not_exists;
+    const bool allows_internal = *body.allow_internal;
+    kafka::CreatableTopic topic{
+        .name = name,
+        .partitions = static_cast<std::int32_t>(body.partitions.optional().value_or(-1)),
+        .replication_factor = static_cast<std::int16_t>(body.replication_factor.is_set()
+                                                            ? *body.replication_factor
+                                                            : default_replication_factor(cluster))};
+    TRY(topic.configs, requested_config(*body.config));
     if (const auto harm = harm_of_creation(topic); harm && !allows_internal) {
         return std::unexpected(internal_topic_refusal(name, *harm));
     }
@@ -189,31 +171,29 @@ Result<AdminAnswer> post_topic(const AdminCluster& cluster, const AdminRequest& 
         return std::unexpected(done.error());
     }
     const bool created = Applies && done;
-    AdminAnswer answer{.body = {}, .event = created ? "created topic " + name : ""};
-    answer.body["topic"] = name;
-    answer.body["created"] = created;
-    answer.body["warnings"] =
-        created ? propagation_warnings(client, name, true) : Json::Value(Json::arrayValue);
-    add_effects(answer.body, guard::effects_of(topic));
+    api::TopicCreated answer{
+        .topic = name,
+        .created = created,
+        .warnings = created ? propagation_warnings(client, name, true) : api::Names()};
+    add_effects(answer.warnings, answer.effects, guard::effects_of(topic));
     if (is_unchecked) {
-        answer.body["warnings"].append(kNotValidated);
+        answer.warnings.emplace_back(kNotValidated);
     }
     if (done && !internal_topic_harm({.name = name}, Deed::alter).empty()) {
-        answer.body["warnings"].append(
+        answer.warnings.push_back(
             name +
             " is an internal topic, which is normally created on first use. It gets your "
             "settings instead");
     }
-    if (!Applies) {
-        auto preview = creation_preview(client.brokers(), topic);
-        preview.warnings = to_vector(answer.body["warnings"], &Json::Value::asString);
-        if (!done) {
-            preview = {.object = preview.object};
-            preview.refuse(Objection{"NOTHING_TO_DO", preview.object + " already exists"});
-        }
-        answer.body["preview"] = to_json_value(preview);
+    if (!Applies && done) {
+        answer.preview = creation_preview(client.brokers(), topic);
+        answer.preview.edit().warnings = answer.warnings;
+    } else if (!Applies) {
+        answer.preview = Preview{.object = "topic " + name};
+        add_objection(answer.preview.edit(),
+                      Objection{"NOTHING_TO_DO", "topic " + name + " already exists"});
     }
-    return answer;
+    return AdminAnswer{api::write(answer), created ? "created topic " + name : ""};
 }
 
 // It names settings without their values, because a plugin's setting can be a secret.
@@ -228,79 +208,58 @@ std::string alteration_event(const std::string& topic, const TopicChange& change
     return fmt::format("altered topic {}: {}", topic, join(parts, ", "));
 }
 
-Result<AdminAnswer> alter_or_plan(const AdminCluster& cluster, const AdminRequest& request,
-                                  bool applies) {
+template <bool Applies>
+Result<AdminAnswer> alter_topic(const AdminCluster& cluster, const AdminRequest& request) {
     TRY(const auto name, checked_topic_name(request.http.parameters.at("topic")));
-    const JsonView body(request.body);
-    TRY_VOID(body.only(
-        {"partitions", "config", "unset", "accept_loss", "accept_effects", "allow_internal"}));
-    TopicAlterOptions options;
-    TRY(options.partitions, optional_count(body, "partitions", kMaxTopicPartitions));
-    TRY(options.config, requested_config(request.body));
-    TRY(options.unset, body.strings("unset"));
-    TRY(const bool allows_internal, body.boolean_or("allow_internal", false));
+    TRY(const auto body, api::read_request<api::TopicAlterRequest>(request.body));
+    TRY(const auto config, requested_config(*body.config));
     ClusterKafka kafka(cluster);
     TRY(const auto topic, kafka.describe(name));
-    TRY(auto change, plan_change(topic, options));
+    TRY(auto change, plan_change(topic, {.partitions = body.partitions.optional(),
+                                         .config = config,
+                                         .unset = *body.unset}));
+    add_broker_defaults(cluster, change);
     const auto policy = topic.in_force.find("cleanup.policy");
     const auto harm =
         harm_of_change(topic.topic, policy == topic.in_force.end() ? "" : policy->second, change);
-    if (harm && !allows_internal) {
+    if (harm && !*body.allow_internal) {
         return std::unexpected(internal_topic_refusal(name, *harm));
     }
     if (change.adds_partitions()) {
         change.is_compacted = policy != topic.in_force.end() && policy->second.contains("compact");
         change.stateful_readers = find_stateful_readers(cluster, name);
     }
-    const bool does = applies && !change.is_empty();
-    TRY(const auto effects,
-        make_requested_changes(cluster, kafka, request, {.topics = {change}}, !does));
-    AdminAnswer answer{.body = topic_change_json(name, change, does),
-                       .event = does ? alteration_event(name, change) : ""};
-    answer.body["losses"] = Json::arrayValue;
-    for (const auto& effect : effects) {
-        if (effect.kind == guard::EffectKind::loses_records) {
-            answer.body["losses"].append(effect.key + ": " + effect.message);
-        }
-    }
-    add_effects(answer.body, effects);
+    const bool does = Applies && !change.is_empty();
+    TRY(auto effects, make_requested_changes(cluster, kafka, request, {.topics = {change}}, !does));
     if (harm) {
-        answer.body["warnings"].append("this is an internal topic: " + harm->result);
+        effects.push_back({.message = "this is an internal topic: " + harm->result});
     }
-    if (!applies) {
-        auto preview = alteration_preview(answer.body);
-        if (!preview.losses.empty()) {
-            preview.losses = losses_with_amounts(cluster, topic, change, effects);
-        }
-        answer.body["preview"] = to_json_value(preview);
+    api::TopicAlteration answer{.topic = name,
+                                .altered = does,
+                                .partitions = {change.partitions_from, change.partitions_to},
+                                .config = setting_messages(change.settings),
+                                .summary = describe_topic_change(change),
+                                .losses = losses_in(effects)};
+    add_effects(answer.warnings, answer.effects, effects);
+    if (!Applies) {
+        auto& preview = answer.preview.edit() = alteration_preview("topic " + name, change);
+        add_effects_with_amounts(cluster, topic, change, std::move(effects), preview);
     }
-    return answer;
-}
-
-Result<AdminAnswer> plan_alteration(const AdminCluster& cluster, const AdminRequest& request) {
-    return alter_or_plan(cluster, request, false);
-}
-
-Result<AdminAnswer> post_alteration(const AdminCluster& cluster, const AdminRequest& request) {
-    return alter_or_plan(cluster, request, true);
+    return AdminAnswer{api::write(answer), does ? alteration_event(name, change) : ""};
 }
 
 Result<AdminAnswer> plan_topic_deletion(const AdminCluster& cluster, const AdminRequest& request) {
     TRY(const auto name, checked_topic_name(request.http.parameters.at("topic")));
-    const JsonView body(request.body);
-    TRY_VOID(body.only({"allow_internal"}));
-    TRY(const bool allows_internal, body.boolean_or("allow_internal", false));
+    TRY(const auto body, api::read_request<api::TopicDeletionPlanRequest>(request.body));
     TRY_VOID(check_topic_not_declared(cluster.folder, name));
     TopicClient client(broker_agents(cluster), {});
     TRY(const auto described, client.describe(name));
     const auto& topic = described.topic;
-    if (!allows_internal) {
+    if (!*body.allow_internal) {
         TRY_VOID(check_not_internal(topic, Deed::remove));
     }
-    return AdminAnswer{
-        .body = json_object(
-            {{"id", topic.id.text()},
-             {"preview", to_json_value(deletion_preview(cluster, client.brokers(), described))}})};
+    return AdminAnswer{api::write(api::TopicDeletionPlan{
+        topic.id.text(), deletion_preview(cluster, client.brokers(), described)})};
 }
 
 Result<AdminAnswer> remove_topic(const AdminCluster& cluster, const AdminRequest& request) {
@@ -330,11 +289,9 @@ Result<AdminAnswer> remove_topic(const AdminCluster& cluster, const AdminRequest
     }
     TRY(const auto approved, guard::approve(guard::TopicDeletion{name, topic.id}, {.loss = true}));
     TRY_VOID(client.remove(approved));
-    AdminAnswer answer{.body = {}, .event = "deleted topic " + name};
-    answer.body["topic"] = name;
-    answer.body["deleted"] = true;
-    answer.body["warnings"] = propagation_warnings(client, name, false);
-    return answer;
+    return AdminAnswer{
+        api::write(api::TopicDeleted{name, true, propagation_warnings(client, name, false)}),
+        "deleted topic " + name};
 }
 
 }  // namespace
@@ -370,12 +327,12 @@ std::vector<AdminRoute> topic_routes() {
                           {.name = "unavailable",
                            .type = ParameterType::boolean,
                            .description = "Include partitions that have no leader."}};
-    auto plan =
-        admin_route("POST", "/v1/plan/topics/{topic}/alter", plan_alteration, "planTopicAlteration",
-                    "Validates a change to a topic and shows whether it may lose records",
-                    "TopicAlteration", "TopicAlterRequest");
+    auto plan = admin_route("POST", "/v1/plan/topics/{topic}/alter", alter_topic<false>,
+                            "planTopicAlteration",
+                            "Validates a change to a topic and shows whether it may lose records",
+                            "TopicAlteration", "TopicAlterRequest");
     plan.api.route.only_reads = true;
-    auto alter = admin_route("POST", "/v1/topics/{topic}/alter", post_alteration, "alterTopic",
+    auto alter = admin_route("POST", "/v1/topics/{topic}/alter", alter_topic<true>, "alterTopic",
                              "Changes a topic's settings or adds partitions", "TopicAlteration",
                              "TopicAlterRequest");
     plan.api.is_body_optional = true;

@@ -1,5 +1,6 @@
 #include "coordinator/admin/topics/truncation_routes.hpp"
 
+#include "common/base/collect.hpp"
 #include "common/base/json.hpp"
 #include "common/base/json_null.hpp"
 #include "common/base/plural.hpp"
@@ -102,13 +103,10 @@ std::string when_space_returns(AskedBrokers& brokers, const TopicDescription& to
 
 // Compaction and transaction markers leave offsets without a record, so `records` is an upper
 // bound.
-Json::Value truncation_json(const TopicDescription& described, const guard::Truncation& change,
-                            const PartitionLogs& logs) {
+api::Truncation truncation_message(const TopicDescription& described,
+                                   const guard::Truncation& change, const PartitionLogs& logs) {
     const auto& topic = described.topic;
-    Json::Value out;
-    out["topic"] = topic.name;
-    out["offsets"] = Json::arrayValue;
-    std::int64_t records = 0;
+    api::Truncation out{.topic = topic.name};
     double bytes = 0;
     bool has_sizes = !is_tiered(described);
     for (const auto& partition : topic.partitions) {
@@ -116,22 +114,19 @@ Json::Value truncation_json(const TopicDescription& described, const guard::Trun
         if (offset == change.offsets.end()) {
             continue;
         }
-        auto& entry = out["offsets"].append(Json::objectValue);
-        entry["partition"] = partition.index;
-        entry["offset"] = offset->second;
+        out.offsets.push_back({partition.index, offset->second});
         const auto& log = logs.at(partition.index);
         if (const auto deleted = offset->second - log.start; deleted > 0) {
-            records += deleted;
+            out.records += deleted;
             has_sizes = has_sizes && log.bytes;
             bytes += static_cast<double>(log.bytes.value_or(0) * std::ssize(partition.replicas)) *
                      static_cast<double>(deleted) / static_cast<double>(log.end - log.start);
         }
     }
-    out["records"] = records;
-    out["bytes"] = has_sizes ? Json::Value(static_cast<std::int64_t>(bytes)) : Json::Value();
-    add_effects(out, effects_of(change));
+    out.bytes = has_sizes ? api::Maybe(static_cast<std::int64_t>(bytes)) : std::nullopt;
+    out.effects = to_vector(effects_of(change), effect_message);
     if (effective_setting(described, "cleanup.policy").contains("compact")) {
-        out["warnings"].append(
+        out.warnings.emplace_back(
             "the topic is compacted, and keys lose their latest value if it is among these "
             "records");
     }
@@ -139,40 +134,39 @@ Json::Value truncation_json(const TopicDescription& described, const guard::Trun
 }
 
 void add_affected_groups(const AdminCluster& cluster, const guard::Truncation& change,
-                         const PartitionLogs& logs, Json::Value& out) {
+                         const PartitionLogs& logs, api::Truncation& out) {
     const auto readers = find_readers(cluster, change, logs);
     if (!readers.gap.empty()) {
-        out["warnings"].append("more groups may have unread records: " + readers.gap);
+        out.warnings.emplace_back("more groups may have unread records: " + readers.gap);
     }
-    out["groups"] = Json::arrayValue;
+    auto& groups = out.groups.edit();
     for (const auto& [name, unread] : readers.unread) {
         if (unread > 0) {
-            out["groups"].append(json_object({{"name", name}, {"unread", unread}}));
+            groups.push_back({name, unread});
         }
     }
 }
 
 void add_emptied_partitions(const guard::Truncation& change, const PartitionLogs& logs,
-                            Json::Value& out) {
+                            api::Truncation& out) {
     coordinator::NamedPartitions emptied;
     for (const auto& [partition, offset] : change.offsets) {
         if (offset == logs.at(partition).end) {
             emptied.add(fmt::format("{}-{}", change.topic, partition));
         }
     }
-    out["emptied_partitions"] = static_cast<Json::Int64>(emptied.count);
+    out.emptied_partitions = static_cast<std::int64_t>(emptied.count);
     if (emptied.count > 0) {
-        out["warnings"].append("this empties " + words(emptied));
+        out.warnings.emplace_back("this empties " + words(emptied));
     }
 }
 
 Result<AdminAnswer> plan_truncation(const AdminCluster& cluster, const AdminRequest& request) {
-    const JsonView body(request.body);
-    TRY_VOID(body.only({"partition", "before_offset", "before_timestamp"}));
+    TRY(const auto body, api::read_request<api::TruncationPlanRequest>(request.body));
     TRY_VOID(refuse_nulls(request.body));
-    TRY(const auto only, non_negative_or(body, "partition", -1));
-    TRY(const auto offset, non_negative_or(body, "before_offset", -1));
-    TRY(const auto time, non_negative_or(body, "before_timestamp", -1));
+    const auto only = body.partition.optional().value_or(-1);
+    const auto offset = body.before_offset.optional().value_or(-1);
+    const auto time = body.before_timestamp.optional().value_or(-1);
     if (offset >= 0 && time >= 0) {
         return fail(ErrorKind::invalid, "give either an offset or a time, not both");
     }
@@ -198,18 +192,26 @@ Result<AdminAnswer> plan_truncation(const AdminCluster& cluster, const AdminRequ
     if (time >= 0) {
         TRY(ages, keep_records_of_unknown_age(client.brokers(), logs, change));
     }
-    AdminAnswer answer{.body = truncation_json(described, change, logs)};
-    answer.body["truncated"] = false;
-    answer.body["unchecked_records"] = ages.unchecked;
-    answer.body["is_unfinished"] = ages.is_unfinished;
-    for (const auto& warning : ages.warnings) {
-        answer.body["warnings"].append(warning);
+    auto answer = truncation_message(described, change, logs);
+    answer.unchecked_records = ages.unchecked;
+    answer.is_unfinished = ages.is_unfinished;
+    std::ranges::move(ages.warnings, std::back_inserter(answer.warnings));
+    add_emptied_partitions(change, logs, answer);
+    answer.space = when_space_returns(client.brokers(), described);
+    add_affected_groups(cluster, change, logs, answer);
+    auto& preview = answer.preview.edit() = truncation_preview(answer);
+    add_effects(preview, effects_of(change));
+    std::int64_t kept = -answer.records;
+    for (const auto& [partition, log] : logs) {
+        kept += log.end - log.start;
     }
-    add_emptied_partitions(change, logs, answer.body);
-    answer.body["space"] = when_space_returns(client.brokers(), described);
-    add_affected_groups(cluster, change, logs, answer.body);
-    answer.body["preview"] = to_json_value(truncation_preview(answer.body));
-    return answer;
+    if (time >= 0 && kept > 0) {
+        preview.notes.push_back(fmt::format(
+            "Up to {} stay. Each partition keeps everything from its first record at or after that "
+            "time, even the older records that follow it.",
+            counted(kept, "record")));
+    }
+    return AdminAnswer{api::write(answer)};
 }
 
 Result<void> check_deleted(const Result<std::vector<kafka::PartitionResult>>& answer,
@@ -263,25 +265,23 @@ Result<void> send_truncation(AskedBrokers& brokers,
     return {};
 }
 
-Result<guard::Truncation> requested_truncation(const JsonView& body, const kafka::Topic& topic) {
-    TRY(const auto entries, body.objects("offsets"));
+Result<guard::Truncation> requested_truncation(const api::TruncationRequest& body,
+                                               const kafka::Topic& topic) {
     guard::Truncation change{topic.name, topic.id};
-    for (const auto& entry : entries) {
-        TRY(const auto partition, non_negative(entry, "partition"));
+    for (const auto& [partition, offset] : body.offsets) {
         if (partition >= std::ssize(topic.partitions)) {
             return fail(ErrorKind::not_found,
                         fmt::format("{} has no partition {}", topic.name, partition));
         }
-        TRY(change.offsets[static_cast<std::int32_t>(partition)], non_negative(entry, "offset"));
+        change.offsets[static_cast<std::int32_t>(partition)] = offset;
     }
     return change;
 }
 
 Result<AdminAnswer> post_truncation(const AdminCluster& cluster, const AdminRequest& request) {
-    const JsonView body(request.body);
-    TRY_VOID(body.only({"offsets", "accept_effects"}));
+    TRY(const auto body, api::read_request<api::TruncationRequest>(request.body));
     TRY(const auto consent, consent_of(request));
-    if (consent.effects.empty() || request.body["offsets"].empty()) {
+    if ((consent.effects.empty() && !consent.loss) || body.offsets.empty()) {
         return fail(ErrorKind::refused,
                     "not confirmed: nothing was deleted; send the plan's `offsets`, and the ID of "
                     "its effect in `accept_effects`",
@@ -298,18 +298,18 @@ Result<AdminAnswer> post_truncation(const AdminCluster& cluster, const AdminRequ
         TRY_VOID(check_truncatable(partition, logs[partition], offset));
     }
     add_log_sizes(client.brokers(), topic.name, logs);
-    AdminAnswer answer{.body = truncation_json(described, change, logs)};
-    answer.body["space"] = when_space_returns(client.brokers(), described);
+    auto answer = truncation_message(described, change, logs);
+    answer.space = when_space_returns(client.brokers(), described);
     // DeleteRecords takes only the topic's name, so the ID is read again just before it.
     TRY(const auto current, client.read(topic.name));
     change.id = current.id;
     TRY(const auto approved, guard::approve(change, consent));
     TRY_VOID(send_truncation(client.brokers(), approved, logs));
-    answer.body["truncated"] = true;
-    answer.event = fmt::format("truncated topic {}: deleted at most {} in {}", topic.name,
-                               counted(answer.body["records"].asInt64(), "record"),
-                               counted(std::ssize(change.offsets), "partition"));
-    return answer;
+    answer.truncated = true;
+    return AdminAnswer{api::write(answer),
+                       fmt::format("truncated topic {}: deleted at most {} in {}", topic.name,
+                                   counted(answer.records, "record"),
+                                   counted(std::ssize(change.offsets), "partition"))};
 }
 
 }  // namespace

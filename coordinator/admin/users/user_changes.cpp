@@ -44,11 +44,11 @@ Overrides user_overrides(const AdminCluster& cluster, UserChangeKind kind) {
 }
 
 // The locks end with this call, so that no other command waits for the brokers' proof.
-Result<AdminAnswer> change_user(const AdminCluster& cluster, const AdminRequest& request,
-                                Overrides overrides, const UserCommand& command) {
+Result<api::UserChange> change_user(const AdminCluster& cluster, const AdminRequest& request,
+                                    Overrides overrides, const UserCommand& command) {
     const auto& change = command.change;
     TRY(auto consent, consent_of(request));
-    TRY(consent.less_security, JsonView(request.body).boolean_or("accept_less_security", false));
+
     if (change.revoked.empty()) {
         add_own_consent(consent, effects_of(change));
     }
@@ -60,17 +60,16 @@ Result<AdminAnswer> change_user(const AdminCluster& cluster, const AdminRequest&
     }
     ClusterIssuer issuer(cluster, {approved});
     UserAccounts accounts(users_folder(cluster.folder), command.required, issuer);
-    AdminAnswer answer;
+    api::UserChange answer{.user = change.user};
     TRY_VOID(overrides.commit([&]() -> Result<void> {
         TRY(const auto text, command.make(accounts));
-        answer.body["message"] = std::string(trim(text));
+        answer.message = trim(text);
         return {};
     }));
-    answer.body["user"] = change.user;
-    add_effects(answer.body, overrides.warnings());
+    add_effects(answer.warnings.edit(), answer.effects, overrides.warnings());
     if (command.has_files) {
         TRY(const auto files, read_credential_files(users_folder(cluster.folder) / change.user));
-        answer.body["files"] = credential_files_json(files);
+        TRY(answer.files, api::read<api::UserCredentialFiles>(credential_files_json(files)));
     }
     return answer;
 }
@@ -110,10 +109,9 @@ Result<bool> has_issued_credentials(const AdminCluster& cluster, const document:
 }  // namespace
 
 Result<AdminAnswer> serve_user_create(const AdminCluster& cluster, const AdminRequest& request) {
-    const JsonView body(request.body);
-    TRY_VOID(body.only({"name", "accept_less_security"}));
+    TRY(const auto body, api::read_request<api::UserRequest>(request.body));
     TRY_VOID(refuse_nulls(request.body));
-    TRY(const auto name, body.string("name"));
+    const auto& name = body.name;
     TRY(const auto document, cluster.document());
     UserCommand command{.change = {.user = name},
                         .make = [&](UserAccounts& accounts) { return accounts.create(name); }};
@@ -125,16 +123,14 @@ Result<AdminAnswer> serve_user_create(const AdminCluster& cluster, const AdminRe
     }
     TRY(auto answer,
         change_user(cluster, request, user_overrides(cluster, UserChangeKind::issue), command));
-    answer.event = "created user " + name;
-    return answer;
+    return AdminAnswer{api::write(answer), "created user " + name};
 }
 
 Result<AdminAnswer> serve_user_rotate(const AdminCluster& cluster, const AdminRequest& request) {
-    const JsonView body(request.body);
-    TRY_VOID(body.only({"name", "revoke", "certificate_only"}));
+    TRY(const auto body, api::read_request<api::UserRotation>(request.body));
     TRY_VOID(refuse_nulls(request.body));
-    TRY(const auto name, body.string("name"));
-    TRY(const bool revokes, body.boolean_or("revoke", false));
+    const auto& name = body.name;
+    const bool revokes = *body.revoke;
     TRY(const auto document, cluster.document());
     UserRemoval removal(cluster, document, name);
     UserCommand command{
@@ -143,7 +139,7 @@ Result<AdminAnswer> serve_user_rotate(const AdminCluster& cluster, const AdminRe
             return accounts.rotate(name, revokes ? removal.steps().revoke : UserStep());
         }};
     TRY(command.required, issuable_credentials(cluster, document));
-    TRY(command.keeps_password, body.boolean_or("certificate_only", false));
+    command.keeps_password = *body.certificate_only;
     if (revokes && may_have_foreign_certificate(document, name)) {
         TRY(command.has_files, has_issued_credentials(cluster, document, name));
         command.has_files =
@@ -164,30 +160,28 @@ Result<AdminAnswer> serve_user_rotate(const AdminCluster& cluster, const AdminRe
     }
     TRY(auto answer,
         change_user(cluster, request, user_overrides(cluster, UserChangeKind::replace), command));
-    answer.event = fmt::format("rotated the credentials of user {}{}", name,
-                               revokes ? ", and revoked the earlier ones" : "");
     if (revokes) {
-        answer.body["not_enforced"] = text_array(removal.await_enforcement());
+        answer.not_enforced = removal.await_enforcement();
         if (accepts_foreign_certificates(document)) {
-            answer.body["warnings"].append(fmt::format(
+            answer.warnings.edit().push_back(fmt::format(
                 "brokers refuse every certificate of {} that is valid from now or earlier, so get "
                 "a new one from your CA",
                 name));
         }
     }
-    return answer;
+    return AdminAnswer{api::write(answer),
+                       fmt::format("rotated the credentials of user {}{}", name,
+                                   revokes ? ", and revoked the earlier ones" : "")};
 }
 
 Result<AdminAnswer> plan_user_delete(const AdminCluster& cluster, const AdminRequest& request) {
-    const JsonView body(request.body);
-    TRY_VOID(body.only({"name", "keep_acls"}));
+    TRY(const auto body, api::read_request<api::UserDeletionPlanRequest>(request.body));
     TRY_VOID(refuse_nulls(request.body));
-    TRY(const auto name, body.string("name"));
-    TRY(const bool keeps_acls, body.boolean_or("keep_acls", false));
+    const auto& name = body.name;
     TRY_VOID(check_user_not_declared(cluster.folder, name));
     TRY(const auto document, cluster.document());
     UserRemoval removal(cluster, document, name);
-    TRY_VOID(keeps_acls ? Result<void>() : removal.read_rights());
+    TRY_VOID(*body.keep_acls ? Result<void>() : removal.read_rights());
     TRY(const bool is_issued, has_issued_credentials(cluster, document, name));
     if (!is_issued && !removal.steps().exists_elsewhere) {
         return fail(ErrorKind::not_found, fmt::format("there is no user {}", name));
@@ -199,8 +193,9 @@ Result<AdminAnswer> plan_user_delete(const AdminCluster& cluster, const AdminReq
                                 "removes {} and {}.",
                                 name, counted(rights.acls.removed.size(), "ACL"),
                                 counted(rights.quotas.size(), "quota"))},
-        .warnings = removal_warnings(name, rights, document),
-        .confirmation = "This cannot be undone."};
+        .warnings = removal_warnings(name, rights, document)};
+    add_effects(preview,
+                effects_of(guard::UserChange{.user = name, .kind = UserChangeKind::remove}));
     PreviewTable table{{"Removed"}};
     for (const auto& acl : rights.acls.removed) {
         table.rows.push_back({"ACL: " + describe_acl(acl)});
@@ -209,9 +204,9 @@ Result<AdminAnswer> plan_user_delete(const AdminCluster& cluster, const AdminReq
         table.rows.push_back({"quota for " + describe_quota_entity(quota_change_json(quota))});
     }
     if (!table.rows.empty()) {
-        preview.tables.push_back(std::move(table));
+        add_table(preview, std::move(table));
     }
-    return AdminAnswer{.body = json_object({{"preview", to_json_value(preview)}})};
+    return AdminAnswer{api::write(api::PreviewAnswer{preview})};
 }
 
 Result<AdminAnswer> serve_user_delete(const AdminCluster& cluster, const AdminRequest& request) {
@@ -255,15 +250,12 @@ Result<AdminAnswer> serve_user_delete(const AdminCluster& cluster, const AdminRe
         rights.empty() ? ""
                        : fmt::format(", with {} and {}", counted(rights.acls.removed.size(), "ACL"),
                                      counted(rights.quotas.size(), "quota"));
-    answer.body["message"] = answer.body["message"].asString() + removed +
-                             (left.empty() ? "; every running broker refuses it" : "");
-    answer.body["not_enforced"] = text_array(left);
-    answer.body["removed_acls"] = acls_json(rights.acls.removed);
-    for (const auto& warning : removal_warnings(name, rights, document)) {
-        answer.body["warnings"].append(warning);
-    }
-    answer.event = "deleted user " + name + removed;
-    return answer;
+    answer.message += removed + (left.empty() ? "; every running broker refuses it" : "");
+    answer.not_enforced = std::move(left);
+    answer.removed_acls = acl_messages(rights.acls.removed);
+    std::ranges::move(removal_warnings(name, rights, document),
+                      std::back_inserter(answer.warnings.edit()));
+    return AdminAnswer{api::write(answer), "deleted user " + name + removed};
 }
 
 }  // namespace ballast

@@ -7,6 +7,7 @@
 #include "common/base/json.hpp"
 #include "coordinator/cli/backup/backup_options.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/operations/run_change.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
@@ -202,8 +203,9 @@ Result<void> take_over_from_file(const Reader& read, const ClusterChoice& choice
                        "\n");
         return {};
     }
-    if (!outcome.plan.conflicts.empty() && !read.flag("yes") &&
-        !terminal.confirm("This replaces a running coordinator.", backup.cluster)) {
+    if (!outcome.plan.conflicts.empty() &&
+        !confirm_effects(guard::irreversible_effects("This replaces a running coordinator."),
+                         read_consent(read), backup.cluster, terminal)) {
         return fail(ErrorKind::refused,
                     "nothing was changed: to replace a running coordinator, create a fresh backup, "
                     "and add --yes",

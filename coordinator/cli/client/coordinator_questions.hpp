@@ -9,7 +9,10 @@
 #include "common/document/document.hpp"
 #include "common/http/client.hpp"
 #include "coordinator/cli/client/cluster_choice.hpp"
+#include "coordinator/cli/output/answer.hpp"
+#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/terminal.hpp"
+#include "coordinator/contract/messages.hpp"
 #include "coordinator/host/client/coordinator_client.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 
@@ -24,6 +27,11 @@ Result<Json::Value> ask(const ClusterChoice& choice, http::ClientRequest request
 // Posts to a route that only plans, and gives it a minute. Errors: as ask().
 Result<Json::Value> ask_for_preview(const ClusterChoice& choice, const std::string& path,
                                     const Json::Value& body = Json::objectValue);
+
+template <class Answer>
+Result<Answer> get(const ClusterChoice& choice, std::string target) {
+    return api::read<Answer>(ask(choice, {.target = std::move(target)}));
+}
 
 // A document, and the revision that it is or was made of; 0 where nobody counts them.
 struct NumberedDocument {
@@ -45,6 +53,17 @@ Result<document::Document> latest_known_document(const ClusterChoice& choice,
 
 // As JSON, as YAML, or as the page makes it.
 void print(const Json::Value& answer, OutputFormat format, Page page, Terminal& terminal);
+template <class Answer>
+int print_or_report(const Result<Answer>& answer, OutputFormat format,
+                    std::string (*page)(const Answer&, const Terminal&), Terminal& terminal) {
+    if (!answer) {
+        return report_error(terminal, answer.error());
+    }
+    terminal.write(is_structured(format) ? structured_text(api::write(*answer), format)
+                                         : terminal.suggested(page(*answer, terminal)));
+    return 0;
+}
+
 // Prints the answer or reports its error. Returns the exit code.
 int print_or_report(const Result<Json::Value>& answer, OutputFormat format, Page page,
                     Terminal& terminal);

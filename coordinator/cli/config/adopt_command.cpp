@@ -7,8 +7,8 @@
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
-#include "coordinator/cli/config/confirm_change.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/operations/run_change.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/up/offline_change.hpp"
@@ -43,8 +43,8 @@ Result<int> coordinator_generation(const ClusterFolder& folder, const ClusterCho
         TRY(const auto revisions, read_revisions(folder));
         return revisions.back().number;
     }
-    TRY(const auto answer, ask(choice, {.target = "/v1/revisions"}));
-    return answer["revisions"][0]["number"].asInt();
+    TRY(const auto answer, get<api::Revisions>(choice, "/v1/revisions"));
+    return answer.revisions.empty() ? 0 : static_cast<int>(answer.revisions.front().number);
 }
 
 // The coordinator and `up` adopt whatever has the highest generation, so one node that has it is
@@ -80,13 +80,9 @@ Result<void> adopt_from_node(const Reader& read, const ClusterChoice& choice, Te
     for (const auto& difference : change.differences) {
         terminal.write("for other nodes, this changes " + with_risks(difference) + "\n");
     }
-    if (!change.differences.empty() && !read.flag("yes") &&
-        !terminal.confirm("Other nodes have another configuration.", "yes")) {
-        return fail(ErrorKind::refused,
-                    "nothing was changed: type yes at the prompt, or add --yes");
-    }
     TRY_VOID(confirm_offline_change(
-        change, {.yes = true, .allow_less_security = read.flag("allow-less-security")}, terminal));
+        change, change.differences.empty() ? "" : "Other nodes have another configuration.",
+        read_consent(read), terminal));
     auto state = chosen->second.state;
     state.generation = std::max(own, newest_generation(states)) + 1;
     TRY_VOID(send_adopted_state(cluster, agents, state));
@@ -107,7 +103,7 @@ int run_adopt(const Reader& read, const ClusterChoice& choice, Terminal& termina
 }  // namespace
 
 std::vector<CommandSpec> adopt_rows() {
-    return {with_confirm_options(
+    return {with_consents(
         {.path = "coordinator adopt",
          .run = run_adopt,
          .summary = "Continue with a node's configuration and members",
@@ -121,7 +117,8 @@ std::vector<CommandSpec> adopt_rows() {
          .exit_codes = {{0, "the node's state is the newest one"},
                         {1, "the cluster or the node does not exist"},
                         {3, "the node or the coordinator is unreachable"},
-                        {4, "the change was not confirmed, or the cluster runs in Kubernetes"}}})};
+                        {4, "the change was not confirmed, or the cluster runs in Kubernetes"}}},
+        {Risk::loss, Risk::less_security})};
 }
 
 }  // namespace ballast::cli

@@ -1,46 +1,48 @@
-// The part of `diff`, `apply` and `edit` that concerns declared topics, users, ACLs and quotas.
+// The part of `apply` and `edit` that concerns declared topics, users, ACLs and quotas.
 #pragma once
 
-#include <json/value.h>
+#include <chrono>
+#include <set>
+#include <string>
 
 #include "common/document/declarations.hpp"
+#include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/deadline.hpp"
-#include "coordinator/cli/output/terminal.hpp"
-#include "coordinator/host/client/coordinator_client.hpp"
 
 namespace ballast::cli {
 
+inline constexpr std::chrono::minutes kTwoPasses{3};
+
 // Errors: as ask_coordinator().
 Result<document::Declarations> present_declarations(const Coordinator& coordinator);
-
-// As entries of `changes` in the answer of POST /v1/diff.
-Json::Value declaration_diff(const document::Declarations& from, const document::Declarations& to);
 
 // Errors: refused (DECLARATIONS_OUTDATED) if the stored declarations must not be the base of a
 // change.
 Result<void> check_declarations_current(const Coordinator& coordinator);
 
-// Adds the plan as the member `declarations` of `diff`. Errors: as ask_coordinator().
-Result<void> preview_declarations(const Coordinator& coordinator,
-                                  const document::Declarations& wanted, Json::Value& diff);
+// Follows the passes over the declarations, and prints each line of their reports once. The member
+// `declarations` of the command's result is the latest report, with all that was done so far.
+class DeclarationRounds {
+  public:
+    explicit DeclarationRounds(Terminal& terminal) : terminal_(terminal) {}
 
-// These three take the schema DeclarationReport.
-std::string declaration_lines(const Json::Value& report, bool is_preview);
-// Returns the exit code for "no changes", "changes" or "unknown".
-int comparison_code(const Json::Value& report);
-// Returns the exit code, which is 4 if some are refused.
-int report_refusals(const Json::Value& report, Terminal& terminal);
+    void show(api::DeclarationReport latest);
+    // Returns the exit code, which is 4 if some are refused.
+    int report_refusals() const;
+    // `is_due` asks for a pass now. If the command waits, the exit code is 0 only once all of
+    // `stored` is applied. With `is_repeated`, Kafka must have been compared with it.
+    Result<int> finish(const Coordinator& coordinator, const document::Declarations& stored,
+                       bool is_due, const Waiting& waiting, bool is_repeated);
 
-// Stores and applies them, and prints what happened. Returns the exit code.
-int send_declarations(const Coordinator& coordinator, const document::Declarations& wanted,
-                      Terminal& terminal, bool is_repeated = false);
-// The same, but if the command waits, the exit code is 0 only once all of them are applied.
-int apply_declarations(const Coordinator& coordinator, const document::Declarations& wanted,
-                       const Waiting& waiting, Terminal& terminal, bool is_repeated = false);
-// Follows send_declarations() after an operation, unless somebody has applied others since.
-int finish_declarations(const Coordinator& coordinator, const document::Declarations& wanted,
-                        const Waiting& waiting, Terminal& terminal);
+  private:
+    Terminal& terminal_;
+    api::DeclarationReport report_;
+    std::set<std::string> shown_;
+    SteadyTime changed_ = SystemClock().steady();
 
-std::string declaration_change_line(const document::DeclarationChange& change);
+    Result<void> pass(const Coordinator& coordinator, const document::Declarations& stored);
+    Result<int> wait(const Coordinator& coordinator, const document::Declarations& stored,
+                     const Deadline& deadline);
+};
 
 }  // namespace ballast::cli

@@ -4,9 +4,10 @@
 #include "common/base/json.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/operations/confirmed_rollback.hpp"
+#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/operations/operation_exit_codes.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
+#include "coordinator/cli/operations/run_change.hpp"
 #include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
@@ -15,29 +16,26 @@
 namespace ballast::cli {
 namespace {
 
-std::string drift_page(const Json::Value& drift, const Terminal& terminal) {
-    if (drift["settings"].empty()) {
+std::string drift_page(const api::Drift& drift, const Terminal& terminal) {
+    if (drift.settings.empty()) {
         return "no drift: no dynamic broker setting overrides the cluster configuration\n";
     }
     Table table({{"BROKERS"}, {"SETTING"}, {"EFFECTIVE"}, {"CONFIGURED"}});
-    for (const auto& setting : drift["settings"]) {
-        const auto node = setting["node"].asString();
-        const auto document = setting["document"].asString();
+    for (const auto& setting : drift.settings) {
+        const auto& node = setting.node;
+        const auto& document = setting.document;
         table.add({{node.empty() ? "all" : node},
-                   {setting["name"].asString()},
-                   {setting["value"].asString()},
+                   {setting.name},
+                   {setting.value},
                    {document.empty() ? "(default)" : document}});
     }
     return table.render(terminal);
 }
 
 int run_drift(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto drift = ask(choice, {.target = "/v1/drift"});
-    if (!drift) {
-        return report_error(terminal, drift.error());
-    }
-    print(*drift, read.output(), drift_page, terminal);
-    return (*drift)["settings"].empty() ? kExitDone : kExitNo;
+    const auto drift = get<api::Drift>(choice, "/v1/drift");
+    const int code = print_or_report(drift, read.output(), drift_page, terminal);
+    return drift && !drift->settings.empty() ? kExitNo : code;
 }
 
 CommandSpec drift_spec() {
@@ -53,26 +51,22 @@ CommandSpec drift_spec() {
             .exit_codes = {{0, "there is no drift"}, {1, "there is drift"}, {3, kNoCoordinator}}};
 }
 
-int run_drift_reset(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto begin = [&](const Coordinator& coordinator) {
-        const auto post = [&](Json::Value request) {
-            request["kind"] = "reset-dynamic";
-            request["keys"] = text_array(read.all_arguments());
-            if (read.flag("allow-client-errors")) {
-                request["allow_client_errors"] = true;
-            }
-            request["reason"] = read.text("reason").value_or("");
-            return begin_operation(coordinator, request, terminal);
-        };
-        return start_rollback(post, read_confirm_flags(read), terminal);
-    };
-    return run_operation({.waiting = read_waiting(read), .begin = begin}, choice, terminal);
+Result<int> run_drift_reset(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const api::ResetDynamicRequest request{.keys = read.all_arguments(),
+                                           .reason = read.text("reason").value_or("")};
+    TRY(const auto plan, api::read<api::PreviewAnswer>(
+                             ask_for_preview(choice, "/v1/plan/drift/reset", api::write(request))));
+    return run_change({plan.preview}, read, terminal, [&](const Accepted& accepted) {
+        return run_operation({.request = api::write(granted(request, accepted, read)),
+                              .waiting = read_waiting(read)},
+                             choice, terminal);
+    });
 }
 
 CommandSpec drift_reset_spec() {
-    return with_confirm_options(
+    return with_consents(
         {.path = "drift reset",
-         .run = run_drift_reset,
+         .run = reporting<run_drift_reset>,
          .summary = "Remove dynamic configs that were set by hand",
          .text =
              "Removes the dynamic values of these settings from all brokers, so that the cluster "
@@ -87,7 +81,7 @@ CommandSpec drift_reset_spec() {
                         .help = "A setting that `ballast drift` lists",
                         .required = true,
                         .many = true}},
-         .options = {allow_client_errors_option(), result_output()},
+         .options = {result_output()},
          .operation = OperationSpec{.waits = Waits::by_default},
          .examples = {{"ballast drift reset log.cleaner.dedupe.buffer.size",
                        "Take back a value that crashes the brokers"}},
@@ -95,7 +89,8 @@ CommandSpec drift_reset_spec() {
                         {1, "the operation failed or was cancelled"},
                         {3, kNoCoordinator},
                         {4, "there is no such value, or its removal was not confirmed"},
-                        {5, kOperationTimedOut}}});
+                        {5, kOperationTimedOut}}},
+        {Risk::loss, Risk::less_security, Risk::client_errors});
 }
 
 }  // namespace

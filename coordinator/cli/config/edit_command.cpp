@@ -12,6 +12,7 @@
 #include <utility>
 
 #include "common/base/files.hpp"
+#include "coordinator/admin/declared/declared_state.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/client/pod_command.hpp"
 #include "coordinator/cli/config/apply_command.hpp"
@@ -88,15 +89,15 @@ Result<Draft> make_draft(const ClusterChoice& choice) {
                     "them and run `helm upgrade` with -f",
                     "KEPT_BY_CHART");
     }
-    TRY(const auto answer, ask(choice, {.target = "/v1/document"}));
+    TRY(const auto answer, get<api::ClusterDocument>(choice, "/v1/document"));
     TRY(const auto coordinator, coordinator_of(choice));
     TRY(const auto declared, present_declarations(coordinator));
-    Draft draft{
-        .file = {},
-        .text = revision_text(
-            answer["number"].asInt(),
-            ": your changes are applied when you save and exit; leave the file unchanged to cancel",
-            answer["text"].asString() + document::to_yaml(declared))};
+    Draft draft{.file = {},
+                .text = revision_text(static_cast<int>(*answer.number),
+                                      fmt::format("{}{}\n# Your changes are applied when you save "
+                                                  "and exit. Leave the file unchanged to cancel.",
+                                                  kNamesDeclarations, digest_of(declared)),
+                                      answer.text + document::to_yaml(declared))};
     TRY(draft.file, new_file(draft.text));
     return draft;
 }
@@ -121,9 +122,7 @@ int run_edit(const Reader& read, const ClusterChoice& choice, Terminal& terminal
         terminal.write("nothing was changed\n");
     } else {
         // The time in the editor does not count toward --timeout.
-        code =
-            run_apply(read_apply_options(read, {.file = file, .set = {}, .is_edited_copy = true}),
-                      choice, terminal);
+        code = run_apply({.file = file, .is_edited_copy = true}, read, choice, terminal);
     }
     if (code == kExitDone) {
         fs::remove(file, ignored);
@@ -144,7 +143,7 @@ CommandSpec edit_spec() {
             "Opens the current configuration in $VISUAL, $EDITOR or `editor`, and applies the "
             "saved file like `ballast apply`. If that fails, your edits are kept in a file and "
             "its path is printed.",
-        .options = {allow_client_errors_option(), result_output()},
+        .options = {result_output()},
         .operation = OperationSpec{.restarts = true, .unavailable_help = kApplyUnavailableHelp},
         .examples = {{"ballast edit --wait", "Edit, apply, and follow the progress"}},
         .exit_codes = {
@@ -155,7 +154,7 @@ CommandSpec edit_spec() {
             {3, kNoCoordinator},
             {4, "the change was refused or not confirmed; the reasons are printed"},
             {5, kOperationTimedOut}}};
-    return with_confirm_options(std::move(command));
+    return with_consents(std::move(command));
 }
 
 }  // namespace

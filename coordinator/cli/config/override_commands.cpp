@@ -5,6 +5,7 @@
 #include "coordinator/cli/config/declaration_apply.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/reporting.hpp"
+#include "coordinator/cli/operations/run_change.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
@@ -30,17 +31,16 @@ Result<int> run_override_list(const Reader& read, const ClusterChoice& choice, T
 }
 
 Result<int> run_override_drop(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    AdminCall call{.method = "POST", .path = "/v1/overrides/drop"};
-    call.body["names"] = text_array(read.all_arguments());
-    TRY(const auto report, call_admin(choice, call));
-    for (const auto& name : read.all_arguments()) {
+    const auto names = read.all_arguments();
+    TRY(const auto report, post_admin<api::DeclarationReport>(choice, "/v1/overrides/drop",
+                                                              api::OverrideNames{names}));
+    for (const auto& name : names) {
         terminal.write("dropped the override " + printable(name) + "\n");
     }
-    terminal.result()["dropped"] = call.body["names"];
-    terminal.result()["declarations"] = report;
-    terminal.write(declaration_lines(report, false));
-    if (const int code = report_refusals(report, terminal);
-        code != kExitDone || report["waiting"].empty()) {
+    terminal.result()["dropped"] = text_array(names);
+    DeclarationRounds rounds(terminal);
+    rounds.show(report);
+    if (const int code = rounds.report_refusals(); code != kExitDone || report.waiting.empty()) {
         return code;
     }
     print_problem(terminal, "the overrides are dropped, but some declarations are not applied yet");

@@ -1,30 +1,34 @@
 // `ballast upgrade`: change the Kafka version, then finalize or revert the change.
 #include <fmt/format.h>
 
+#include "common/base/json_array.hpp"
 #include "common/document/members.hpp"
 #include "common/document/protocol_version.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/config/apply_command.hpp"
-#include "coordinator/cli/config/feature_command.hpp"
 #include "coordinator/cli/existing/attached_upgrade.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/operations/operation_exit_codes.hpp"
+#include "coordinator/cli/operations/staged_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/reconcile/finalize_stages.hpp"
 #include "coordinator/state/cluster_index.hpp"
 
 namespace ballast::cli {
 namespace {
 
+constexpr const char* kUpgradeIsFinal =
+    "the upgrade is final: the cluster cannot return to an older minor version of Kafka\n";
+
 // Of the newest revision that had another one.
-Result<std::string> version_before(const Coordinator& coordinator) {
-    TRY(const auto answer, ask_coordinator(coordinator, {.target = "/v1/revisions"}));
-    const auto& revisions = answer["revisions"];
-    for (const auto& revision : revisions) {
-        auto version = revision["kafka_version"].asString();
-        if (!version.empty() && version != revisions[0]["kafka_version"].asString()) {
-            return version;
+Result<std::string> version_before(const ClusterChoice& choice) {
+    TRY(const auto answer, get<api::Revisions>(choice, "/v1/revisions"));
+    for (const auto& revision : answer.revisions) {
+        if (!revision.kafka_version.empty() &&
+            revision.kafka_version != answer.revisions.front().kafka_version) {
+            return revision.kafka_version;
         }
     }
     return fail(ErrorKind::refused,
@@ -36,16 +40,46 @@ Result<std::string> version_before(const Coordinator& coordinator) {
 int apply_upgrade_step(const std::string& assignment, const Reader& read,
                        const ClusterChoice& choice, Terminal& terminal,
                        std::string_view when_done = {}) {
-    auto options = read_apply_options(read, {.file = {}, .set = {assignment}});
-    options.is_final = when_done == kUpgradeIsFinal;
-    const int code = run_apply(options, choice, terminal);
+    const int code = run_apply({.set = {assignment}}, read, choice, terminal);
     if (code != kExitDone || terminal.result().get("changes", Json::Value()).empty()) {
         return code;
     }
-    if (options.dry_run) {
+    if (read.flag("dry-run")) {
         terminal.write("dry run: the version checks passed, and nothing was changed\n");
-    } else if (options.waiting.waits() && !when_done.empty()) {
+    } else if (read_waiting(read).waits()) {
         terminal.write(when_done);
+    }
+    return code;
+}
+
+// Without ZooKeeper, the feature levels rise one by one, and no node restarts.
+Result<int> finalize_features(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto record = [&](const std::vector<api::FeatureChange>& changes) {
+        terminal.result()["changes"] = json_array(changes, api::write<api::FeatureChange>);
+    };
+    record({});
+    const api::FinalizeUpgradeRequest request{.eligible_leaders = read.flag("eligible-leaders"),
+                                              .reason = read.text("reason").value_or("")};
+    const auto waiting = read_waiting(read).by_default();
+    TRY(const auto plan, plan_or_continue(api::write(request), read, choice));
+    TRY(const int code,
+        run_staged(request, plan, "yes", {.waiting = waiting}, read, choice, terminal));
+    const auto operation = last_operation(terminal);
+    if (!read.flag("dry-run") && (operation.id.empty() || !waiting.waits())) {
+        return code;
+    }
+    // The operation's history shows each change as it is made.
+    auto changes = *plan.details.changes;
+    std::erase_if(changes, [&](const api::FeatureChange& change) {
+        const auto line = coordinator::feature_change_text(change.key, static_cast<int>(change.old),
+                                                           static_cast<int>(change.new_));
+        return code != kExitDone &&
+               std::ranges::count(operation.history, line, &api::OperationHistoryItem::text) == 0;
+    });
+    record(changes);
+    terminal.write(operation.state == "DONE" ? kUpgradeIsFinal : "");
+    if (operation.state == "CANCELLED" && !operation.code.empty()) {
+        return fail(ErrorKind::refused, operation.message, operation.code);
     }
     return code;
 }
@@ -69,29 +103,21 @@ Result<int> run_upgrade(const Reader& read, const ClusterChoice& choice, Termina
 
 Result<int> run_upgrade_finalize(const Reader& read, const ClusterChoice& choice,
                                  Terminal& terminal) {
-    const FinalizeOptions options{.dry_run = read.flag("dry-run"),
-                                  .eligible_leaders = read.flag("eligible-leaders"),
-                                  .reason = read.text("reason").value_or(""),
-                                  .yes = read.flag("yes"),
-                                  .waiting = read_waiting(read).by_default()};
-    start_operation_result(options.dry_run, terminal);
+    start_operation_result(read.flag("dry-run"), terminal);
     if (is_attached_choice(choice)) {
-        return finalize_features(options, choice, terminal);
+        return finalize_features(read, choice, terminal);
     }
     TRY(const auto present, document_in_force(choice));
     if (!has_zookeeper(present)) {
-        return finalize_features(options, choice, terminal);
+        return finalize_features(read, choice, terminal);
     }
-    if (options.eligible_leaders) {
+    if (read.flag("eligible-leaders")) {
         return report_error(
             terminal, {ErrorKind::refused,
                        "--eligible-leaders requires KRaft mode, and this cluster uses ZooKeeper",
                        {}});
     }
     const auto version = document::minor_version(present.kafka.version);
-    if (!options.dry_run && document::protocol_version(present) != version) {
-        TRY_VOID(confirm_irreversible(kNoDowngrade, options.yes, terminal));
-    }
     return apply_upgrade_step(fmt::format("kafka.config.{}={}", document::kProtocolKey, version),
                               read, choice, terminal, kUpgradeIsFinal);
 }
@@ -105,15 +131,14 @@ Result<int> run_upgrade_revert(const Reader& read, const ClusterChoice& choice,
                     "with `ballast upgrade --to VERSION`",
                     "NEEDS_AGENTS");
     }
-    TRY(const auto coordinator, coordinator_of(choice));
-    TRY(const auto version, version_before(coordinator));
+    TRY(const auto version, version_before(choice));
     return apply_upgrade_step("kafka.version=" + version, read, choice, terminal);
 }
 
 constexpr OperationSpec kUpgradeOperation{.plans = true, .restarts = true};
 
 std::vector<OptionSpec> upgrade_options() {
-    return {allow_client_errors_option(), result_output()};
+    return {result_output()};
 }
 
 std::vector<ExitCodeSpec> upgrade_codes() {
@@ -155,6 +180,7 @@ CommandSpec upgrade_spec() {
             "minor version. The same `ballast upgrade` resumes an upgrade that has halted.",
         .options = std::move(options),
         .operation = kUpgradeOperation,
+        .risks = {Risk::client_errors},
         .examples = {{"ballast upgrade --to 3.9.2 --wait", "Upgrade and follow the progress"}},
         .exit_codes = upgrade_codes()};
 }
@@ -181,6 +207,7 @@ CommandSpec upgrade_finalize_spec() {
         .options = std::move(options),
         .operation = kUpgradeOperation,
         .confirms = kDoNotAsk,
+        .risks = {Risk::client_errors},
         .examples = {{"ballast upgrade finalize --wait", "Finalize the upgrade"}},
         .exit_codes = std::move(codes)};
 }
@@ -195,6 +222,7 @@ CommandSpec upgrade_revert_spec() {
                 "`ballast upgrade finalize` has started.",
             .options = upgrade_options(),
             .operation = kUpgradeOperation,
+            .risks = {Risk::client_errors},
             .examples = {{"ballast upgrade revert --wait", "Downgrade and follow the progress"}},
             .exit_codes = upgrade_codes()};
 }

@@ -4,6 +4,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 #include "common/base/core_dumps.hpp"
+#include "common/base/display_width.hpp"
 #include "common/base/json_array.hpp"
 #include "common/net/address.hpp"
 #include "common/net/listener.hpp"
@@ -152,12 +153,11 @@ Result<ClusterFolder> attach(const Reader& read, const ClusterChoice& choice) {
 
 // These would refuse every roll, however healthy the cluster is.
 void warn_of_obstacles(const ClusterFolder& folder, Terminal& terminal) {
-    const auto plan = ask_roll_plan(json_object({{"kind", "roll"}}), {.dir = folder.root})
-                          .value_or(Json::Value());
+    const auto plan = ask_roll_plan({}, {.dir = folder.root}).value_or(api::Plan());
     std::set<std::string> codes{"ACL_MISSING", "CONTROLLER_UNREACHABLE", kAmbiguousCommand};
-    for (const auto& blocker : plan["refused"]) {
-        if (codes.erase(blocker["code"].asString()) > 0) {
-            terminal.write_error("warning: " + text_member(blocker, "message") + "\n");
+    for (const auto& blocker : plan.refused) {
+        if (codes.erase(blocker.code) > 0) {
+            terminal.write_error("warning: " + printable(blocker.message) + "\n");
         }
     }
 }

@@ -5,7 +5,9 @@
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/operations/operation_show.hpp"
 #include "coordinator/cli/operations/roll_parts.hpp"
+#include "coordinator/cli/operations/run_change.hpp"
 #include "coordinator/cli/operations/run_operation.hpp"
+#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/preview_page.hpp"
 #include "coordinator/platform/attached/attachment.hpp"
@@ -33,24 +35,24 @@ Result<coordinator::Attachment> with_upgrade_command(const ClusterFolder& folder
     return attachment;
 }
 
-// It is null unless an upgrade to this version is unfinished. Errors: refused, if another operation
-// is.
-Result<Json::Value> unfinished_upgrade(const ClusterChoice& choice, const Json::Value& request) {
+// Returns the ID of an unfinished upgrade to this version, or an empty text. Errors: refused, if
+// another operation is unfinished.
+Result<std::string> unfinished_upgrade(const ClusterChoice& choice,
+                                       const api::RollRequest& request) {
     TRY(const auto id, active_operation(choice));
     if (id.empty()) {
-        return Json::Value();
+        return id;
     }
-    TRY(auto operation, ask(choice, {.target = "/v1/operations/" + id}));
-    const auto& options = std::as_const(operation)["options"];
-    if (options["kafka_version"] != request["kafka_version"] ||
-        options["role"] != request["role"] || is_moving(operation)) {
+    TRY(const auto operation, get<api::Operation>(choice, "/v1/operations/" + id));
+    if (*operation.options.kafka_version != *request.kafka_version ||
+        operation.options.role != *request.role || is_moving(operation.state)) {
         return fail(ErrorKind::refused,
                     fmt::format("{0} has not ended; wait for it with `ballast operations watch "
                                 "{0}`, or cancel it with `ballast operations cancel {0}`",
                                 id),
                     "OPERATION_ACTIVE");
     }
-    return operation;
+    return id;
 }
 
 }  // namespace
@@ -60,17 +62,16 @@ Result<int> upgrade_attached(const Reader& read, const ClusterChoice& choice, Te
     const auto version = read.text("to").value_or("");
     start_operation_result(read.flag("dry-run"), terminal);
     TRY(const auto attachment, with_upgrade_command(folder, read, version));
-    Json::Value request;
-    request["kind"] = "roll";
-    request["kafka_version"] = version;
-    request["role"] = read.text("role").value_or("all");
-    request["allow_unavailable"] = read.flag("allow-unavailable");
-    request["allow_client_errors"] = read.flag("allow-client-errors");
+    auto request =
+        granted(api::RollRequest{.role = read.text("role").value_or("all"),
+                                 .kafka_version = version,
+                                 .allow_client_errors = read_consent(read).client_errors},
+                {}, read);
     if (read.flag("dry-run")) {
         TRY(const auto plan, ask_roll_plan(request, choice));
-        terminal.result()["plan"] = plan;
-        terminal.write(answer_preview_page(plan, terminal));
-        return plan["refused"].size() == 1 && plan["refused"][0]["code"] == "NOTHING_TO_DO"
+        terminal.result()["plan"] = api::write(plan);
+        terminal.write(preview_page(*plan.preview, terminal));
+        return plan.refused.size() == 1 && plan.refused.front().code == "NOTHING_TO_DO"
                    ? kExitDone
                    : plan_exit_code(plan);
     }
@@ -78,28 +79,25 @@ Result<int> upgrade_attached(const Reader& read, const ClusterChoice& choice, Te
     if (read.flag("restart-command")) {
         TRY_VOID(coordinator::write_attachment(folder, attachment));
     }
-    request["reason"] = read.text("reason").value_or("upgrade to Kafka " + version);
-    OperationRun run{.request = request, .waiting = read_waiting(read)};
+    request.reason = read.text("reason").value_or("upgrade to Kafka " + version);
+    OperationRun run{.request = api::write(request), .waiting = read_waiting(read)};
     run.report_failure = [&](const Error& error) {
         if (error.code != "NOTHING_TO_DO") {
-            return report_not_begun(error, terminal);
+            return report_refused(error, terminal);
         }
         terminal.write(error.message + "\n");
         return kExitDone;
     };
-    if (!earlier.isNull()) {
-        const auto id = earlier["id"].asString();
-        terminal.write(fmt::format("continuing {}, which has the same goal\n", id));
-        run.begin = [id](const Coordinator& coordinator) {
-            return ask_coordinator(
-                coordinator,
-                {.method = "POST", .target = "/v1/operations/" + id + "/resume", .body = "{}"});
+    if (!earlier.empty()) {
+        terminal.write(fmt::format("continuing {}, which has the same goal\n", earlier));
+        run.begin = [&](const Coordinator& coordinator) {
+            return steer_operation(coordinator, earlier, "resume");
         };
     }
     const int code = run_operation(run, choice, terminal);
-    if (std::as_const(terminal.result())["operation"]["state"] == "DONE") {
+    if (last_operation(terminal).state == "DONE") {
         terminal.write(
-            request["role"] == "controller"
+            *request.role == "controller"
                 ? "next: repeat the command without --role, to upgrade the brokers\n"
                 : "next: when you trust the new version, run `ballast upgrade finalize`\n");
     }

@@ -180,7 +180,8 @@ std::string doctor_page(const Json::Value& report, const Terminal& terminal) {
         fmt::format("\nAudit: {} from {} rules\n{}",
                     counted_if(complete["settings"], report["findings"].size(), "finding"),
                     report["rules_checked"].asUInt(), finding_lines(report["findings"], terminal));
-    out += "\nRolling restart:\n" + plan_page(report["roll_plan"], terminal);
+    out += "\nRolling restart:\n" +
+           plan_page(api::read<api::Plan>(report["roll_plan"]).value_or(api::Plan()), terminal);
     const auto& balance = report["balance"];
     out += balance.isNull()
                ? "\nBalance: no plan is possible in this state\n"

@@ -151,9 +151,21 @@ std::vector<OptionSpec> operation_options(const OperationSpec& operation) {
 
 }  // namespace
 
+CommandSpec with_consents(CommandSpec command, std::vector<Risk> risks) {
+    command.confirms = "Confirm a step that cannot be undone; it accepts no loss of records";
+    command.risks = std::move(risks);
+    return command;
+}
+
 void add_shared_options(CommandSpec& command) {
     auto shared =
         command.operation ? operation_options(*command.operation) : std::vector<OptionSpec>();
+    for (const auto risk : command.risks) {
+        if (std::ranges::count(shared, row_of(risk).flag, &OptionSpec::name) == 0) {
+            shared.push_back(
+                {.name = row_of(risk).flag, .value = flag(), .help = row_of(risk).help});
+        }
+    }
     if (!command.confirms.empty()) {
         shared.push_back({.letter = 'y', .name = "yes", .value = flag(), .help = command.confirms});
     }

@@ -39,4 +39,9 @@ OptionSpec restart_command();
 // Adds the options that follow from CommandSpec::operation and CommandSpec::confirms.
 void add_shared_options(CommandSpec& command);
 
+// Gives a command that changes the cluster configuration --yes, and the flags of these risks.
+CommandSpec with_consents(CommandSpec command,
+                          std::vector<Risk> risks = {Risk::loss, Risk::less_security,
+                                                     Risk::client_errors, Risk::lockout});
+
 }  // namespace ballast::cli

@@ -7,6 +7,7 @@
 #include <span>
 #include <string_view>
 #include <vector>
+#include "common/base/risk.hpp"
 
 namespace ballast::cli {
 
@@ -104,6 +105,7 @@ struct CommandSpec {
     std::vector<OptionSpec> options;  // command_table() adds the shared ones
     std::optional<OperationSpec> operation = {};
     std::string_view confirms = {};  // If the command can ask a question, this is the help of -y.
+    std::vector<Risk> risks = {};    // It can cause these, and takes their flags.
     std::vector<ExampleSpec> examples;
     std::vector<ExitCodeSpec> exit_codes;  // beside 2, which all have
     bool hidden = false;                   // for completion scripts, not for people

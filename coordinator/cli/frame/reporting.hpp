@@ -11,7 +11,7 @@ namespace ballast::cli {
 template <Result<int> (*run)(const Reader&, const ClusterChoice&, Terminal&)>
 int reporting(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto code = run(read, choice, terminal);
-    return code ? *code : report_error(terminal, code.error());
+    return code ? *code : report_refused(code.error(), terminal);
 }
 
 }  // namespace ballast::cli

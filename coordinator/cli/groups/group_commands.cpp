@@ -13,12 +13,12 @@
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/groups/group_output.hpp"
+#include "coordinator/cli/operations/run_change.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/preview_page.hpp"
 #include "coordinator/cli/output/table.hpp"
-#include "coordinator/cli/topics/alteration.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
 #include "coordinator/preview/plan_previews.hpp"
 
@@ -29,12 +29,6 @@ namespace {
 int report_gaps(Terminal& terminal, const Json::Value& answer) {
     print_each_warning(terminal, answer["warnings"]);
     return answer["warnings"].empty() ? kExitDone : kExitUnreachable;
-}
-
-int report_unconfirmed(Terminal& terminal, std::string_view deed) {
-    return report_error(
-        terminal, {ErrorKind::refused, fmt::format("not confirmed: nothing was {}", deed), {}},
-        "type the group's name at the prompt, or pass --yes; use --dry-run to preview the change");
 }
 
 AdminCall call_with_lag_filter(const char* path, const Reader& read) {
@@ -81,92 +75,62 @@ Result<int> run_group_describe(const Reader& read, const ClusterChoice& choice,
     return report_gaps(terminal, group);
 }
 
-// The members that the plan and the reset share.
-Json::Value reset_request(const Reader& read) {
-    Json::Value body;
-    body["group"] = read.argument();
-    if (read.flag("create")) {
-        body["create"] = true;
-    }
-    return body;
-}
-
-Json::Value reset_plan_request(const Reader& read) {
-    auto body = reset_request(read);
-    body["topics"] = text_array(read.texts("topic"));
-    if (const auto moment = read.text("to-datetime")) {
-        const auto ago = parse_duration(*moment);
-        const auto then = ago ? SystemClock().wall() - *ago : *parse_rfc3339(*moment);
-        body["to"] = "timestamp";
-        body["value"] = std::max<Json::Int64>(
-            0,
-            std::chrono::duration_cast<std::chrono::milliseconds>(then.time_since_epoch()).count());
-    } else if (const auto offset = read.text("to-offset")) {
-        body["to"] = "offset";
-        body["value"] = Json::Int64{parse_integer(*offset).value_or(0)};
-    } else if (const auto shift = read.text("shift-by")) {
-        body["to"] = "shift";
-        body["value"] = Json::Int64{parse_integer(*shift).value_or(0)};
-    } else {
-        body["to"] = read.flag("to-latest") ? "latest" : "earliest";
-    }
-    return body;
-}
-
-// ": 3 records will be skipped", or nothing.
-std::string reset_costs(const Json::Value& reset, bool is_dry_run) {
-    const auto costs = consequences(
-        read_offset_moves(JsonView(reset)).value_or(std::vector<OffsetMove>()), is_dry_run);
-    return costs.empty() ? "" : ": " + costs;
+api::GroupResetPlanRequest reset_plan_request(const Reader& read) {
+    api::GroupResetPlanRequest request{
+        .group = read.argument(), .topics = read.texts("topic"), .create = read.flag("create")};
+    const auto offset = read.text("to-offset");
+    request.to = read.flag("to-datetime") ? "timestamp"
+                 : offset                 ? "offset"
+                 : read.flag("shift-by")  ? "shift"
+                 : read.flag("to-latest") ? "latest"
+                                          : "earliest";
+    request.value = read.flag("to-datetime")
+                        ? read_timestamp(read, "to-datetime")
+                        : (offset ? offset : read.text("shift-by")).and_then(parse_integer);
+    return request;
 }
 
 Result<int> run_group_reset(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto& name = read.argument();
-    const bool is_dry_run = read.flag("dry-run");
-    TRY(auto reset, call_admin(choice, {.method = "POST",
-                                        .path = "/v1/plan/group/reset",
-                                        .body = reset_plan_request(read)}));
-    const bool for_people = read.output() == OutputFormat::table;
-    print_preview(preview_from_json(reset["preview"]), is_dry_run, read.output(), terminal);
-    if (!is_dry_run) {
-        const auto question = fmt::format("This resets the offsets of the group {}{}.",
-                                          printable(name), reset_costs(reset, false));
-        if (!read.flag("yes") && !terminal.confirm(question, name)) {
-            return report_unconfirmed(terminal, "reset");
-        }
-        AdminCall commit{.method = "POST", .path = "/v1/group/reset", .body = reset_request(read)};
-        commit.body["partitions"] = reset["partitions"];
-        TRY(reset, call_admin(choice, commit));
+    TRY(auto reset,
+        post_admin<api::GroupReset>(choice, "/v1/plan/group/reset", reset_plan_request(read)));
+    api::GroupResetRequest request{.group = name, .create = read.flag("create")};
+    for (const auto& [topic, partition, from, from_in_log, to] : reset.partitions) {
+        request.partitions.push_back({topic, partition, from, from_in_log, to});
     }
-    terminal.write(for_people ? fmt::format("group {} {}{}\n", printable(name),
-                                            is_dry_run ? "would be reset" : "reset",
-                                            reset_costs(reset, is_dry_run))
-                              : render_moves(reset, read.output()));
-    return kExitDone;
+    const auto preview = *reset.preview;
+    TRY_VOID(run_change(
+        {preview, name}, read, terminal, [&](const Accepted& /*accepted*/) -> Result<int> {
+            TRY(reset, post_admin<api::GroupReset>(choice, "/v1/group/reset", request));
+            return kExitDone;
+        }));
+    const auto costs =
+        consequences(requested_moves(request).value_or(std::vector<OffsetMove>()), !reset.reset);
+    return report_change(api::write(reset), {"group", "reset", "partitions"},
+                         preview.changes_nothing ? ""
+                                                 : fmt::format("group {} {}reset{}", name,
+                                                               reset.reset ? "" : "would be ",
+                                                               costs.empty() ? "" : ": " + costs),
+                         read, terminal);
 }
 
 Result<int> run_group_delete(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto& name = read.argument();
-    const bool is_dry_run = read.flag("dry-run");
-    AdminCall check{.method = "POST", .path = "/v1/plan/group/delete"};
-    check.body["group"] = name;
-    TRY(auto deletion, call_admin(choice, check));
-    const auto preview = preview_from_json(deletion["preview"]);
-    print_preview(preview, is_dry_run, read.output(), terminal);
-    if (!is_dry_run) {
-        if (!read.flag("yes") && !terminal.confirm(preview.confirmation, name)) {
-            return report_unconfirmed(terminal, "deleted");
-        }
-        TRY(deletion, call_admin(choice, {.method = "DELETE",
-                                          .path = "/v1/group",
-                                          .query = {{"group", name}, {"confirm", name}}}));
-    }
-    terminal.write(
-        is_structured(read.output())
-            ? structured_text(pick_members(deletion, {"group", "deleted"}), read.output())
-            : fmt::format("group {} {}\n", printable(name),
-                          is_dry_run ? "would be deleted" : "deleted"));
-    return kExitDone;
+    TRY(auto deletion, post_admin<api::GroupDeletion>(choice, "/v1/plan/group/delete",
+                                                      api::GroupDeletionPlanRequest{name}));
+    TRY_VOID(run_change({*deletion.preview, name}, read, terminal,
+                        [&](const Accepted& /*accepted*/) -> Result<int> {
+                            TRY_VOID(call_admin(choice,
+                                                {.method = "DELETE",
+                                                 .path = "/v1/group",
+                                                 .query = {{"group", name}, {"confirm", name}}}));
+                            deletion.deleted = true;
+                            return kExitDone;
+                        }));
+    return report_change(
+        api::write(deletion), {"group", "deleted"},
+        fmt::format("group {} {}deleted", name, deletion.deleted ? "" : "would be "), read,
+        terminal);
 }
 
 Result<int> run_group_settings(const Reader& read, const ClusterChoice& choice,
@@ -190,14 +154,17 @@ Result<int> run_group_settings(const Reader& read, const ClusterChoice& choice,
     return kExitDone;
 }
 
-int run_group_alter(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    AdminCall call{.method = "POST", .path = "/v1/plan/group/alter"};
-    call.body["group"] = read.argument();
-    for (const auto& [key, setting] : read.key_values("config")) {
-        call.body["config"][key] = setting;
-    }
-    call.body["unset"] = text_array(read.texts("unset"));
-    return run_alteration(read, choice, terminal, "group", std::move(call));
+Result<int> run_group_alter(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto& name = read.argument();
+    const api::GroupAlterRequest request{name, api::if_any(read.key_values("config")),
+                                         read.texts("unset")};
+    TRY(const auto answer,
+        change_object<api::GroupAlteration>("group/alter", request, name, read, choice, terminal));
+    return report_change(api::write(answer), {"group", "altered", "config"},
+                         answer.summary.empty() ? ""
+                                                : fmt::format("group {} {}altered", name,
+                                                              answer.altered ? "" : "would be "),
+                         read, terminal);
 }
 
 constexpr std::int64_t kMaxOffset = std::numeric_limits<std::int64_t>::max();
@@ -332,6 +299,7 @@ CommandSpec group_delete_spec() {
                            .help = "Name of the consumer group"}},
             .options = {dry_run(), output({"text", "json", "yaml"})},
             .confirms = kDoNotAsk,
+            .risks = {Risk::loss},
             .examples = {{"ballast group delete billing", "Delete the group after confirmation"}},
             .exit_codes = {{0, "the group was deleted, or the dry run succeeded"},
                            {1, "the group does not exist"},
@@ -355,7 +323,7 @@ CommandSpec group_settings_spec() {
 CommandSpec group_alter_spec() {
     return {
         .path = "group alter",
-        .run = run_group_alter,
+        .run = reporting<run_group_alter>,
         .summary = "Change the settings of a group",
         .text =
             "The command shows the changes and applies them. It asks for confirmation if the "
@@ -371,7 +339,8 @@ CommandSpec group_alter_spec() {
                      .repeatable = true},
                     dry_run(),
                     output({"text", "json", "yaml"})},
-        .confirms = "Do not ask for confirmation, even if records may be skipped",
+        .confirms = "Has no effect, because only --accept-loss accepts that records may be skipped",
+        .risks = {Risk::loss},
         .examples = {{"ballast group alter workers --config share.auto.offset.reset=earliest",
                       "Let a new share group read the existing records"}},
         .exit_codes = {{0, "the group was altered or needed no change, or the dry run succeeded"},

@@ -184,11 +184,4 @@ std::string render_group(const Json::Value& group, bool idle_members, OutputForm
     return head_line(group, terminal) + table.render(terminal) + advice;
 }
 
-std::string render_moves(const Json::Value& reset, OutputFormat format) {
-    auto answer = pick_members(reset, {"group", "reset"});
-    answer["partitions"] =
-        pick_from_each(reset["partitions"], {"topic", "partition", "from", "to"});
-    return structured_text(answer, format);
-}
-
 }  // namespace ballast::cli

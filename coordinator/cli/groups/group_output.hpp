@@ -18,7 +18,4 @@ std::string render_groups(const Json::Value& list, OutputFormat format, const Te
 std::string render_group(const Json::Value& group, bool idle_members, OutputFormat format,
                          const Terminal& terminal);
 
-// The answer to POST /v1/group/reset, or its plan, as JSON or YAML.
-std::string render_moves(const Json::Value& reset, OutputFormat format);
-
 }  // namespace ballast::cli

@@ -10,6 +10,7 @@
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/table.hpp"
 #include "coordinator/cli/security/password_command.hpp"
@@ -104,7 +105,7 @@ int run_hosts_remove(const Reader& read, const ClusterChoice& choice, Terminal& 
                     "`ballast node uninstall` on that host.\n",
                     read.argument()));
     if (read.flag("rotate-password")) {
-        return rotate_inter_broker_password({}, choice, terminal);
+        return reporting<rotate_inter_broker_password>(read, choice, terminal);
     }
     terminal.write(terminal.suggested(
         "If it has ever run a node, it still knows the inter-broker password, which gives full "

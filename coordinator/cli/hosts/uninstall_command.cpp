@@ -6,6 +6,7 @@
 #include <span>
 #include "common/base/text.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/operations/run_change.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/host/service/coordinator_host.hpp"
@@ -67,8 +68,9 @@ Result<void> confirm_uninstall(const Reader& read, const MachineRecord& record,
                     running.empty() ? "uninstalls the cluster from this host"
                                     : "stops " + join(running, ", ") + " without a safety check",
                     read.flag("purge") ? " and deletes the data" : "");
-    if ((running.empty() && !read.flag("purge")) || read.flag("yes") ||
-        terminal.confirm(risk, record.cluster)) {
+    if ((running.empty() && !read.flag("purge")) ||
+        confirm_effects(guard::irreversible_effects(risk), read_consent(read), record.cluster,
+                        terminal)) {
         return {};
     }
     return fail(ErrorKind::refused, "nothing was changed. " + risk +

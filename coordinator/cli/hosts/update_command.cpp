@@ -263,13 +263,13 @@ class ClusterUpdate {
             if (!end) {
                 return end.error();
             }
-            const auto& code = (*end)["code"];
+            const auto& code = end->code;
             if (code != coordinator::kNodeRefused && code != coordinator::kNodeSilent) {
                 return report_end(*end, terminal_);
             }
             const auto done =
-                std::min<std::size_t>((*end)["nodes_done"].asUInt(), nodes.size() - 1);
-            note_unchanged(nodes[done], printable((*end)["message"].asString()));
+                std::min<std::size_t>(static_cast<std::size_t>(end->nodes_done), nodes.size() - 1);
+            note_unchanged(nodes[done], printable(end->message));
             nodes.erase(nodes.begin(), nodes.begin() + static_cast<std::ptrdiff_t>(done) + 1);
         }
         return kExitDone;

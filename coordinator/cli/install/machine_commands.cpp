@@ -7,15 +7,16 @@
 #include "common/http/server.hpp"
 #include "coordinator/cli/client/coordinator_absence.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
-#include "coordinator/cli/config/confirm_change.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/install/prepared_archives.hpp"
+#include "coordinator/cli/operations/run_change.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/host/install/machine_install.hpp"
 #include "coordinator/host/install/machine_prepare.hpp"
 #include "coordinator/host/service/host_checks.hpp"
+#include "coordinator/plan/changes/change_gate.hpp"
 #include "coordinator/platform/hosts/bundle_generation.hpp"
 #include "coordinator/platform/local/java_home.hpp"
 #include "coordinator/state/cluster_index.hpp"
@@ -97,14 +98,8 @@ void report_bundles(const PreparedMachines& made, Terminal& terminal) {
 
 Result<int> run_nodes_prepare(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto confirm = [&](const coordinator::DocumentChange& change) -> Result<void> {
-        const auto confirmed = confirm_change(change.may_lose(), change.is_less_secure(),
-                                              read_confirm_flags(read), terminal);
-        if (confirmed) {
-            return {};
-        }
-        const auto risk = coordinator::check_confirmed(change, {});
-        return std::unexpected(risk ? confirmed.error()
-                                    : in_context(confirmed.error(), risk.error().message));
+        return confirm_effects(coordinator::effects_of(change), read_consent(read), "yes",
+                               terminal);
     };
     TRY(const auto made, prepare_machines({.document = read.all_arguments().at(0),
                                            .hosts = read.all_arguments().at(1),
@@ -222,7 +217,7 @@ CommandSpec nodes_prepare_spec() {
             {4,
              "refused: the change is not allowed for a cluster that already has data, or was not "
              "confirmed"}}};
-    return with_confirm_options(std::move(spec));
+    return with_consents(std::move(spec), {Risk::loss, Risk::less_security});
 }
 
 CommandSpec node_install_spec() {

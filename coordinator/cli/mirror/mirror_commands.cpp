@@ -11,6 +11,7 @@
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/mirror/mirror_clients.hpp"
 #include "coordinator/cli/mirror/mirror_rights.hpp"
+#include "coordinator/cli/operations/run_change.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/mirror/broker_link.hpp"
@@ -163,7 +164,7 @@ class MirrorCommand {
         if (read_.flag("dry-run")) {
             return kExitDone;
         }
-        TRY_VOID(ask_consent("This stops the mirror for good.", "accept-loss"));
+        TRY_VOID(ask_consent("This stops the mirror for good.", Risk::loss));
         Json::Value body;
         body["accept_loss"] = true;
         body["overwrite_offsets"] = read_.flag("overwrite-offsets");
@@ -174,8 +175,8 @@ class MirrorCommand {
     }
 
     Result<int> remove() {
-        TRY_VOID(
-            ask_consent("This deletes the mirror's positions, so it cannot be continued.", "yes"));
+        TRY_VOID(ask_consent("This deletes the mirror's positions, so it cannot be continued.",
+                             Risk::irreversible));
         TRY_VOID(call_admin(choice_,
                             {.method = "DELETE", .path = path_, .query = {{"confirm", name_}}}));
         terminal_.write(fmt::format(
@@ -267,14 +268,9 @@ class MirrorCommand {
                              .scan_bytes = *bytes};
     }
 
-    Result<void> ask_consent(std::string_view effect, const char* flag) {
-        if (read_.flag(flag) || read_.flag("yes") ||
-            terminal_.confirm(fmt::format("{} Type its name to go on: ", effect), name_)) {
-            return {};
-        }
-        return fail(ErrorKind::refused,
-                    fmt::format("nothing was changed. {} Pass --{} to confirm", effect, flag),
-                    "NOT_CONFIRMED");
+    Result<void> ask_consent(std::string effect, Risk risk) {
+        return confirm_effects({{.message = std::move(effect), .asks = risk, .is_intended = true}},
+                               read_consent(read_), name_, terminal_);
     }
 
     int report_uncopyable(const CreationPlan& plan) {
@@ -301,7 +297,7 @@ class MirrorCommand {
         }
         if (!lockouts.empty()) {
             TRY_VOID(ask_consent("For this mirror, " + printable(lockouts.front().message) + ".",
-                                 "yes"));
+                                 Risk::lockout));
         }
         TRY(const auto answer,
             call_admin(choice_, {.method = "POST", .path = "/v1/acls", .body = rights.request}));
@@ -407,6 +403,7 @@ std::vector<CommandSpec> mirror_rows() {
                      dry_run(),
                      result_output()},
          .confirms = "Do not ask, even if the ACLs of --user lock other clients out",
+         .risks = {Risk::lockout},
          .examples = {{"ballast mirror create old --from old:9092 --topics 'orders.*'", ""}},
          .exit_codes = {{0, "the mirror has its topics"},
                         {1,

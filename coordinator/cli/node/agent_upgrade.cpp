@@ -8,6 +8,7 @@
 #include <string>
 
 #include "common/agent_api/at_once.hpp"
+#include "common/base/collect.hpp"
 #include "common/base/display_width.hpp"
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/node/node_result.hpp"
@@ -34,16 +35,13 @@ std::vector<agent_api::NodeReport> present_reports(const ClusterFolder& folder,
 
 SeveralNodes agent_upgrade_operation(const ClusterFolder& folder, const OrderRequest& request,
                                      const std::vector<NodeIdentity>& nodes, Terminal& terminal) {
-    Json::Value body;
-    body["kind"] = "agent-upgrade";
-    body["reason"] = request.reason;
-    body["binary"] = request.binary;
-    body["sha256"] = request.sha256;
-    body["progress_deadline_seconds"] =
-        Json::Int64{std::chrono::ceil<std::chrono::seconds>(request.timeout).count()};
-    for (const auto& node : nodes) {
-        body["nodes"].append(node.name);
-    }
+    const auto body = api::write(api::AgentUpgradeRequest{
+        .nodes = to_vector(nodes, &NodeIdentity::name),
+        .binary = request.binary,
+        .sha256 = request.sha256,
+        .reason = request.reason,
+        .progress_deadline_seconds =
+            std::chrono::ceil<std::chrono::seconds>(request.timeout).count()});
     const auto line = [folder, nodes, before = present_reports(folder, nodes), &terminal](
                           const std::string& name, SteadyTime::duration took) {
         const auto place = static_cast<std::size_t>(

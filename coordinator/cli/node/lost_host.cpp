@@ -9,6 +9,7 @@
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
+#include "coordinator/cli/operations/run_change.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/host/client/interrupt_wait.hpp"
@@ -240,8 +241,9 @@ Result<int> replace_on_lost_host(const Context& context, const LostHost& lost,
         return kExitDone;
     }
     if (!lost.yes) {
-        if (!terminal.confirm("The machine must be switched off, and must not return.",
-                              lost.host)) {
+        if (!confirm_effects(guard::irreversible_effects(
+                                 "The machine must be switched off, and must not return."),
+                             {}, lost.host, terminal)) {
             return fail(
                 ErrorKind::refused,
                 fmt::format(

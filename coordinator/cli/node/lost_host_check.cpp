@@ -6,7 +6,6 @@
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/node/lost_host.hpp"
 #include "coordinator/cli/operations/staged_operation.hpp"
-#include "coordinator/contract/codec.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -30,14 +29,13 @@ Result<std::string> why_volumes_are_needed(const NodeIdentity& node, const Clust
         return "";
     }
     TRY(const auto plan,
-        plan_staged(contract::request_body(contract::ReplaceNode{node.name}, {}), choice));
-    TRY(const auto details, contract::details_of<contract::ReplaceNode>(plan));
-    if (!details.data_loss) {
+        plan_staged(api::write(api::ReplaceNodeRequest{.node = node.name}), choice));
+    if (!plan.details.data_loss.is_set()) {
         TRY_VOID(check_staged_plan(plan));
     }
-    return details.data_loss == true ? fmt::format("{} was the last in-sync replica of\n{}",
-                                                   node.name, details.partitions.value_or(""))
-                                     : "";
+    return *plan.details.data_loss ? fmt::format("{} was the last in-sync replica of\n{}",
+                                                 node.name, *plan.details.partitions)
+                                   : "";
 }
 
 }  // namespace

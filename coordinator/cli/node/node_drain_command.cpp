@@ -3,6 +3,7 @@
 #include <json/value.h>
 #include <set>
 #include <span>
+#include "common/base/collect.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
@@ -19,38 +20,36 @@ namespace ballast::cli {
 namespace {
 
 // Returns the unfinished drains of these brokers, and removes the brokers of those from `names`.
-Result<std::vector<Json::Value>> find_drains(const Coordinator& coordinator,
-                                             std::set<std::string>& names, bool undrains) {
-    TRY(const auto answer, ask_coordinator(coordinator, {.target = "/v1/operations"}));
+Result<std::vector<api::Operation>> find_drains(const Coordinator& coordinator,
+                                                std::set<std::string>& names, bool undrains) {
+    TRY(const auto operations, list_operations(coordinator));
     const auto named = names;
-    std::vector<Json::Value> drains;
-    for (const auto& listed : answer["operations"]) {
-        const bool has_ended = !listed["ended"].isNull();
-        if (listed["kind"] != "drain" || (has_ended && (!undrains || listed["message"] == ""))) {
+    std::vector<api::Operation> drains;
+    for (const auto& listed : operations) {
+        const bool has_ended = listed.ended.is_set();
+        if (listed.kind != "drain" || (has_ended && (!undrains || listed.message.empty()))) {
             continue;
         }
-        TRY(auto drain,
-            ask_coordinator(coordinator, {.target = "/v1/operations/" + listed["id"].asString()}));
+        TRY(auto drain, get_operation(coordinator, listed.id));
         std::set<std::string> brokers;
-        for (const auto& node : drain["nodes"]) {
-            if (node["note"] == "") {
-                brokers.insert(node["name"].asString());
+        for (const auto& node : drain.nodes) {
+            if (node.note.empty()) {
+                brokers.insert(node.name);
             }
         }
         const bool is_ending =
-            drain["state"] == "CANCELLING" ||
-            (drain["nodes_done"] == drain["nodes_total"] && drain["code"] != coordinator::kDrained);
+            drain.state == "CANCELLING" ||
+            (drain.nodes_done == drain.nodes_total && drain.code != coordinator::kDrained);
         if (std::ranges::find_first_of(brokers, named) == brokers.end() ||
             (is_ending && !undrains) ||
-            (has_ended && drain["code"] != coordinator::kOrderNotRestored)) {
+            (has_ended && drain.code != coordinator::kOrderNotRestored)) {
             continue;
         }
         if (undrains && !has_ended && !std::ranges::includes(named, brokers)) {
             return fail(ErrorKind::refused,
                         fmt::format("{} drained {} together, so they are undrained together; run "
                                     "`ballast node undrain {}`",
-                                    drain["id"].asString(), fmt::join(brokers, ", "),
-                                    fmt::join(brokers, " ")),
+                                    drain.id, fmt::join(brokers, ", "), fmt::join(brokers, " ")),
                         "OPERATION_ACTIVE");
         }
         std::erase_if(names, [&](const std::string& name) { return brokers.contains(name); });
@@ -60,26 +59,21 @@ Result<std::vector<Json::Value>> find_drains(const Coordinator& coordinator,
 }
 
 // Resuming ends a complete drain, and continues any other.
-const char* drain_verb(const Json::Value& drain, bool undrains) {
-    return undrains && drain["code"] != coordinator::kDrained ? "cancel" : "resume";
+const char* drain_verb(const api::Operation& drain, bool undrains) {
+    return undrains && drain.code != coordinator::kDrained ? "cancel" : "resume";
 }
 
 // Returns the operations to wait for.
-Result<std::vector<Json::Value>> request_drain_change(const Coordinator& coordinator,
-                                                      const Reader& read, Terminal& terminal) {
+Result<std::vector<api::Operation>> request_drain_change(const Coordinator& coordinator,
+                                                         const Reader& read, Terminal& terminal) {
     const auto& arguments = read.all_arguments();
     std::set others(arguments.begin(), arguments.end());
     const bool undrains = read.path() == "node undrain";
     TRY(auto drains, find_drains(coordinator, others, undrains));
     for (auto& drain : drains) {
-        const bool is_complete = drain["code"] == coordinator::kDrained;
-        if (undrains ? drain["ended"].isNull() : !is_complete && drain["state"] == "PAUSED") {
-            TRY(drain, ask_coordinator(
-                           coordinator,
-                           {.method = "POST",
-                            .target = fmt::format("/v1/operations/{}/{}", drain["id"].asString(),
-                                                  drain_verb(drain, undrains)),
-                            .body = "{}"}));
+        const bool is_complete = drain.code == coordinator::kDrained;
+        if (undrains ? !drain.ended.is_set() : !is_complete && drain.state == "PAUSED") {
+            TRY(drain, steer_operation(coordinator, drain.id, drain_verb(drain, undrains)));
         }
     }
     if (undrains) {
@@ -87,35 +81,31 @@ Result<std::vector<Json::Value>> request_drain_change(const Coordinator& coordin
             terminal.write(name + " is not drained\n");
         }
     } else if (!others.empty()) {
-        Json::Value request;
-        request["kind"] = "drain";
-        request["nodes"] = text_array({others.begin(), others.end()});
-        request["reason"] = read.text("reason").value_or("");
-        TRY(drains.emplace_back(), begin_operation(coordinator, request, terminal));
+        const api::DrainRequest request{.nodes = to_vector(others),
+                                        .reason = read.text("reason").value_or("")};
+        TRY(drains.emplace_back(), begin_operation(coordinator, api::write(request), terminal));
     }
     return drains;
 }
 
-int report_drain_end(const Json::Value& end, bool undrains, Terminal& terminal) {
-    std::vector<std::string> names;
-    for (const auto& node : end["nodes"]) {
-        names.push_back(node["name"].asString());
-    }
-    const auto code = end["code"].asString();
-    if (code == coordinator::kDrained && end["nodes"][0]["turn"] != "waiting") {
-        terminal.write(fmt::format("{}\nnext: ballast node undrain {}\n", end["message"].asString(),
-                                   join(names, " ")));
+int report_drain_end(const api::Operation& end, bool undrains, Terminal& terminal) {
+    const auto names = to_vector(end.nodes, &api::OperationNode::name);
+    const auto& code = end.code;
+    if (code == coordinator::kDrained && !end.nodes.empty() &&
+        end.nodes.front().turn != "waiting") {
+        terminal.write(
+            fmt::format("{}\nnext: ballast node undrain {}\n", end.message, join(names, " ")));
         return kExitDone;
     }
     if (code == coordinator::kDrained || code == coordinator::kDrainIncomplete ||
         code == coordinator::kOrderNotRestored) {
-        print_problem(terminal, end["message"].asString());
+        print_problem(terminal, end.message);
         terminal.write_error(
             "next: fix the cause; the coordinator keeps trying, and `ballast health` shows the "
             "result\n");
         return kExitNo;
     }
-    if (undrains && end["state"] != "PAUSED" && code.empty()) {
+    if (undrains && end.state != "PAUSED" && code.empty()) {
         terminal.write(fmt::format("{} can lead partitions again\n", join(names, ", ")));
         return kExitDone;
     }
@@ -128,17 +118,17 @@ Result<Preview> drain_change_preview(const Reader& read, const ClusterChoice& ch
     const bool undrains = read.path() == "node undrain";
     TRY(const auto server, coordinator_of(choice));
     TRY(const auto drains, find_drains(server, others, undrains));
-    std::vector<Json::Value> plans;
+    std::vector<api::PreviewAnswer> plans;
     if (!undrains && !others.empty()) {
-        const auto nodes = json_object({{"nodes", text_array({others.begin(), others.end()})}});
-        TRY(plans.emplace_back(), ask_for_preview(choice, "/v1/plan/drain", nodes));
+        const auto nodes = api::write(api::NodesPlanRequest{to_vector(others)});
+        TRY(plans.emplace_back(),
+            api::read<api::PreviewAnswer>(ask_for_preview(choice, "/v1/plan/drain", nodes)));
     }
     for (const auto& drain : drains) {
-        if (undrains ? drain["ended"].isNull() : drain["code"] != coordinator::kDrained) {
-            TRY(plans.emplace_back(),
-                ask_for_preview(choice,
-                                fmt::format("/v1/plan/operations/{}/{}", drain["id"].asString(),
-                                            drain_verb(drain, undrains))));
+        if (undrains ? !drain.ended.is_set() : drain.code != coordinator::kDrained) {
+            TRY(plans.emplace_back(), api::read<api::PreviewAnswer>(ask_for_preview(
+                                          choice, fmt::format("/v1/plan/operations/{}/{}", drain.id,
+                                                              drain_verb(drain, undrains)))));
         }
     }
     if (plans.empty()) {
@@ -146,31 +136,29 @@ Result<Preview> drain_change_preview(const Reader& read, const ClusterChoice& ch
                                                undrains ? "not" : "already")},
                        .changes_nothing = true};
     }
-    auto preview = preview_from_json(plans.front()["preview"]);
+    auto preview = plans.front().preview;
     for (const auto& plan : std::span(plans).subspan(1)) {
-        preview.append(preview_from_json(plan["preview"]));
+        add_part(preview, plan.preview);
     }
     return preview;
 }
 
 int run_node_drain(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     if (read.flag("dry-run")) {
-        const auto preview = drain_change_preview(read, choice);
-        return preview ? report_dry_run(*preview, terminal)
-                       : report_error(terminal, preview.error());
+        return report_dry_run(drain_change_preview(read, choice), terminal);
     }
     const auto waiting = read_waiting(read);
     const auto coordinator = coordinator_of(choice);
     const auto drains = coordinator ? request_drain_change(*coordinator, read, terminal)
                                     : std::unexpected(coordinator.error());
     if (!drains) {
-        return report_not_begun(drains.error(), terminal);
+        return report_refused(drains.error(), terminal);
     }
     int code = kExitDone;
     bool has_stopped_waiting = false;
-    const auto follow = [&](const Coordinator& server, const Json::Value& drain) {
+    const auto follow = [&](const Coordinator& server, const api::Operation& drain) {
         const auto end = watch_operation(
-            server, drain["id"].asString(), terminal, [](const Json::Value&) {}, waiting.deadline);
+            server, drain.id, terminal, [](const api::Operation&) {}, waiting.deadline);
         has_stopped_waiting = !end;
         return end ? report_drain_end(*end, read.path() == "node undrain", terminal) : end.error();
     };

@@ -17,6 +17,7 @@
 #include "coordinator/cli/node/node_result.hpp"
 #include "coordinator/cli/node/orders.hpp"
 #include "coordinator/cli/node/several_nodes.hpp"
+#include "coordinator/cli/operations/run_change.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/preview_page.hpp"
@@ -60,15 +61,9 @@ std::optional<UsageError> usage_problem(const NodeOrderOptions& options) {
 std::optional<int> restart_by_coordinator(const OrderRequest& request,
                                           const std::vector<NodeIdentity>& nodes,
                                           const ClusterChoice& choice, Terminal& terminal) {
-    Json::Value body;
-    body["kind"] = "restart";
-    body["reason"] = request.reason;
-    if (request.allow_unavailable) {
-        body["allow_unavailable"] = true;
-    }
-    for (const auto& node : nodes) {
-        body["nodes"].append(node.name);
-    }
+    const auto body = api::write(api::RestartRequest{.nodes = to_vector(nodes, &NodeIdentity::name),
+                                                     .allow_unavailable = request.allow_unavailable,
+                                                     .reason = request.reason});
     const auto line = [&](const std::string& name, SteadyTime::duration took) {
         record_node(terminal,
                     {.name = name, .state = node_state::kServing, .message = "restarted"});
@@ -133,13 +128,14 @@ Result<int> preview_node_order(const Reader& read, const ClusterChoice& choice,
         return fail(ErrorKind::invalid, "--force skips the checks that --dry-run shows");
     }
     TRY(const auto chosen, find_nodes(choice, read.all_arguments()));
-    auto body = json_object({{"nodes", text_array(to_vector(chosen.nodes, &NodeIdentity::name))}});
-    if (read.path() == "node start") {
-        return report_dry_run(ask_for_preview(choice, "/v1/plan/start", body), terminal);
-    }
-    body["dry_run"] = true;
-    body["allow_unavailable"] = read.flag("allow-unavailable");
-    return report_dry_run(ask_for_preview(choice, "/v1/stop-reservations", body), terminal);
+    const auto names = to_vector(chosen.nodes, &NodeIdentity::name);
+    const auto stop =
+        granted(api::StopReservationRequest{.nodes = names, .dry_run = true}, {}, read);
+    return report_dry_run(
+        read.path() == "node start"
+            ? ask_for_preview(choice, "/v1/plan/start", api::write(api::NodesPlanRequest{names}))
+            : ask_for_preview(choice, "/v1/stop-reservations", api::write(stop)),
+        terminal);
 }
 
 Result<int> run_node_order_command(const Reader& read, const ClusterChoice& choice,

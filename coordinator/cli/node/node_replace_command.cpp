@@ -16,10 +16,10 @@
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/progress.hpp"
-#include "coordinator/contract/codec.hpp"
 #include "coordinator/host/client/interrupt_wait.hpp"
 #include "coordinator/platform/external_nodes.hpp"
 #include "coordinator/platform/local/local_nodes.hpp"
+#include "coordinator/preview/plan_previews.hpp"
 #include "coordinator/reconcile/actions/action.hpp"
 #include "coordinator/reconcile/reconcile.hpp"
 #include "coordinator/reconcile/replace_stages.hpp"
@@ -30,56 +30,13 @@ namespace ballast::cli {
 namespace {
 
 struct NodeReplacement {
-    contract::ReplaceNode request;
-    bool yes = false;  // do not ask for the cluster's name
-    bool is_preview = false;
-    std::string reason;
-    bool waits = true;
-    std::chrono::milliseconds timeout{0};  // begins after the prompt
+    api::ReplaceNodeRequest request;
+    const Reader& read;
     const ClusterChoice& choice;
     Terminal& terminal;
 
-    Waiting waiting() const { return {.choice = waits, .deadline = {.timeout = timeout}}; }
+    Waiting waiting() const { return read_waiting(read); }
 };
-
-void record_replacement(const contract::ReplaceNode::Details& details, Terminal& terminal) {
-    if (details.node) {
-        terminal.result()["node"] = *details.node;
-        terminal.result()["data_loss"] = details.data_loss.value_or(false);
-    }
-}
-
-// Shows what a plan loses, and then its refusal or the prompt. Returns the exit code.
-int review_replacement(const NodeReplacement& replacement, const std::string& cluster,
-                       const contract::ReplaceNode::Details& details, const Result<void>& checked) {
-    auto& terminal = replacement.terminal;
-    const bool loses_records = details.data_loss.value_or(false);
-    record_replacement(details, terminal);
-    if (details.warning) {
-        print_warning(terminal, *details.warning);
-    }
-    if (details.loss) {
-        print_warning(terminal, *details.loss);
-    } else if (loses_records) {
-        terminal.write_error(fmt::format("{} was the last in-sync replica of\n{}",
-                                         replacement.request.node,
-                                         details.partitions.value_or("")));
-    }
-    if (!checked) {
-        return report_error(terminal, checked.error(), details.next.value_or(""));
-    }
-    if (replacement.is_preview) {
-        terminal.result()["dry_run"] = true;
-        terminal.write(fmt::format("dry run: {} can be replaced, and nothing was changed\n",
-                                   replacement.request.node));
-    } else if (loses_records && !replacement.yes &&
-               !terminal.confirm("These records will be lost permanently.", cluster)) {
-        return report_error(
-            terminal,
-            {ErrorKind::refused, "the loss was not confirmed, so nothing was changed", {}});
-    }
-    return kExitDone;
-}
 
 Result<agent_api::NodeReport> ask_replaced_broker(const NodeReplacement& replacement) {
     TRY(const auto cluster, direct_cluster(replacement.choice));
@@ -88,12 +45,24 @@ Result<agent_api::NodeReport> ask_replaced_broker(const NodeReplacement& replace
 }
 
 // Until the hosts have joined, the coordinator may lack the CA key that it needs to start it.
-bool is_stopped_on_a_host(const NodeReplacement& replacement, const Json::Value& plan) {
-    if (plan["node_control"] != "bundles") {
+bool is_stopped_on_a_host(const NodeReplacement& replacement, const api::StagedPlan& plan) {
+    if (plan.node_control != "bundles") {
         return false;
     }
     const auto report = ask_replaced_broker(replacement);
     return report && !report->run_wanted();
+}
+
+// The plan itself refuses a loss without its flag, and says what else to try.
+int run_replacement(const NodeReplacement& replacement, const api::StagedPlan& plan,
+                    const SendChange& send) {
+    auto& terminal = replacement.terminal;
+    if (plan.details.node.is_set()) {
+        terminal.result()["node"] = *plan.details.node;
+        terminal.result()["data_loss"] = *plan.details.data_loss;
+    }
+    const auto code = run_plan(plan, "yes", replacement.read, terminal, send);
+    return code ? *code : report_error(terminal, code.error(), *plan.details.next);
 }
 
 // Adds the broker's state to the result.
@@ -125,18 +94,12 @@ int replacement_exit_code(int code, const std::string& failure) {
     return code == kExitNo && is_refused ? kExitRefused : code;
 }
 
-bool has_accepted_loss(const Json::Value& goal) {
-    return !goal["accepted_loss"].empty() || (goal.isMember("recovery") && goal["role"] == "kafka");
-}
-
 // An operation cannot accept a loss after it has started. The plan then says to cancel it first.
-bool may_resume(const Json::Value& earlier, const contract::ReplaceNode& request) {
-    const auto& goal = earlier["goal"];
+bool may_resume(const api::Operation& earlier, const api::ReplaceNodeRequest& request) {
     const bool accepts_more =
-        request.accept_loss == true &&
-        (goal["accepted_loss"].empty() ||
-         goal["also_lost"] != text_array(request.also_lost.value_or(contract::Names())));
-    return !earlier.isNull() && (is_moving(earlier) || !accepts_more);
+        *request.accept_loss &&
+        (earlier.goal->accepted_loss->empty() || *earlier.goal->also_lost != *request.also_lost);
+    return is_moving(earlier.state) || !accepts_more;
 }
 
 // Returns nothing if the coordinator does not answer at all, or cannot start this broker.
@@ -153,50 +116,42 @@ std::optional<int> replace_through_coordinator(const NodeReplacement& replacemen
         return report_error(terminal, server.error());
     }
     auto request = replacement.request;
-    const auto body = [&] { return contract::request_body(request, replacement.reason); };
-    if (const auto earlier = unfinished_operation(body(), choice);
-        !replacement.is_preview && may_resume(earlier, request)) {
-        terminal.result()["node"] = replacement.request.node;
-        terminal.result()["data_loss"] = has_accepted_loss(earlier["goal"]);
-    } else {
-        const auto plan = plan_staged(body(), choice);
-        if (!plan) {
-            return report_error(terminal, plan.error());
+    const auto follow = [&] {
+        const auto waiting = replacement.waiting();
+        const int code =
+            run_operation({.request = api::write(request), .waiting = waiting}, choice, terminal);
+        if (const auto operation = last_operation(terminal);
+            waiting.waits() && !operation.id.empty() &&
+            operation.goal->step != coordinator::kReplaceVote) {
+            record_replaced_broker(replacement, code == kExitDone);
         }
-        if (is_stopped_on_a_host(replacement, *plan)) {
-            choice.on_acting_directly(
-                {ErrorKind::refused,
-                 "the coordinator cannot start a stopped broker on a host that has not joined",
-                 {}});
-            return std::nullopt;
-        }
-        const auto details = contract::details_of<contract::ReplaceNode>(*plan);
-        if (!details) {
-            return report_error(terminal, details.error());
-        }
-        if (replacement.is_preview) {
-            record_replacement(*details, terminal);
-            const int code = report_staged_dry_run(plan, terminal);
-            terminal.failure().next = details->next.value_or(terminal.failure().next);
-            return code;
-        }
-        if (const int code = review_replacement(replacement, server->cluster, *details,
-                                                check_staged_plan(*plan));
-            code != kExitDone) {
-            return code;
-        }
-        // The operation must not accept more than the operator has seen.
-        request.accept_loss = details->data_loss.value_or(false);
-        request.loss_id = details->loss_id.value_or("");
+        return replacement_exit_code(code, terminal.failure().code);
+    };
+    if (const auto earlier = unfinished_operation(api::write(request), *server);
+        earlier && !replacement.read.flag("dry-run") && may_resume(*earlier, request)) {
+        const auto& goal = *earlier->goal;
+        terminal.result()["node"] = request.node;
+        terminal.result()["data_loss"] =
+            !goal.accepted_loss->empty() || (goal.recovery.is_set() && goal.role == "kafka");
+        return follow();
     }
-    const int code =
-        run_operation({.request = body(), .waiting = replacement.waiting()}, choice, terminal);
-    const auto operation = terminal.result().get("operation", Json::Value());
-    if (replacement.waits && !operation.isNull() &&
-        operation["goal"]["step"] != coordinator::kReplaceVote) {
-        record_replaced_broker(replacement, code == kExitDone);
+    const auto plan = plan_staged(api::write(request), choice);
+    if (!plan) {
+        return report_error(terminal, plan.error());
     }
-    return replacement_exit_code(code, terminal.failure().code);
+    if (is_stopped_on_a_host(replacement, *plan)) {
+        choice.on_acting_directly(
+            {ErrorKind::refused,
+             "the coordinator cannot start a stopped broker on a host that has not joined",
+             {}});
+        return std::nullopt;
+    }
+    return run_replacement(replacement, *plan, [&](const Accepted& /*accepted*/) {
+        // The operation must not accept more than the plan has named.
+        request.accept_loss = *plan->details.data_loss;
+        request.loss_id = *plan->details.loss_id;
+        return follow();
+    });
 }
 
 // Runs the coordinator's stages in this process, without a journal.
@@ -210,7 +165,7 @@ Result<void> run_replacement_stages(const NodeReplacement& replacement,
     const coordinator::OperationBook book;
     coordinator::StageMemory memory;
     const SystemClock clock;
-    const Deadline deadline{.timeout = replacement.timeout};
+    const auto deadline = replacement.waiting().deadline;
     InterruptWait interrupts;
     while (acts(operation.state)) {
         if (deadline.has_expired()) {
@@ -238,10 +193,29 @@ Result<void> run_replacement_stages(const NodeReplacement& replacement,
     return {};
 }
 
-// Returns the exit code, or an error that has not been reported yet.
+// Only a coordinator changes the voters, and it may be back by now.
+int add_vote(const NodeReplacement& replacement) {
+    const auto vote = api::write(api::VotesRequest{.kind = "add-votes",
+                                                   .nodes = {replacement.request.node},
+                                                   .progress_deadline_seconds = 300});
+    const auto waiting = replacement.waiting();
+    // A coordinator that has just started gets a minute to learn the cluster's state.
+    const auto begin = [&](const Coordinator& server) {
+        Result<api::Operation> operation;
+        repeat_until(std::chrono::minutes{1}, [&] {
+            operation = begin_operation(server, vote, replacement.terminal);
+            return operation || waiting.deadline.has_expired() ||
+                   (operation.error().code != kNotKnown && !was_not_asked(operation.error()));
+        });
+        return operation;
+    };
+    return run_operation({.waiting = waiting, .begin = begin}, replacement.choice,
+                         replacement.terminal);
+}
+
 Result<int> replace_directly(const NodeReplacement& replacement) {
     auto& terminal = replacement.terminal;
-    if (!replacement.is_preview) {
+    if (!replacement.read.flag("dry-run")) {
         TRY_VOID(check_waits(replacement.waiting(), "no coordinator can run this replacement"));
     }
     TRY(const auto cluster, direct_cluster(replacement.choice));
@@ -252,40 +226,22 @@ Result<int> replace_directly(const NodeReplacement& replacement) {
             : coordinator::make_local_nodes(cluster.folder);
     const coordinator::ClusterView nothing_seen;
     TRY(const auto context, make_action_context(cluster, *platform, nothing_seen));
-    TRY(const auto plan, prepare(context, replacement.request));
-    const auto checked =
-        plan.refusal ? Result<void>(std::unexpected(*plan.refusal)) : Result<void>();
-    if (const int code = review_replacement(replacement, cluster.name, plan.details, checked);
-        code != kExitDone || replacement.is_preview) {
-        return code;
-    }
-    if (plan.goal.step != coordinator::kReplaceVote) {
-        auto goal = plan.goal;
+    TRY(const auto prepared, prepare(context, replacement.request));
+    auto plan = plan_message(coordinator::OperationKind::replace_node, prepared);
+    plan.preview = staged_preview(plan);
+    return run_replacement(replacement, plan, [&](const Accepted& /*accepted*/) {
+        if (prepared.goal.step == coordinator::kReplaceVote) {
+            return add_vote(replacement);
+        }
+        auto goal = prepared.goal;
         goal.step = coordinator::kReplaceBroker;
         const auto done = run_replacement_stages(replacement, context, std::move(goal));
         const int code = done ? kExitDone : report_error(terminal, done.error());
         record_replaced_broker(replacement, done.has_value());
-        if (!done || plan.goal.step == coordinator::kReplaceBroker) {
-            return replacement_exit_code(code, terminal.failure().code);
-        }
-    }
-    // Only a coordinator changes the voters. An older one can, and so can one that is back by now.
-    Json::Value vote;
-    vote["kind"] = "add-votes";
-    vote["nodes"].append(replacement.request.node);
-    vote["progress_deadline_seconds"] = 300;
-    const auto waiting = replacement.waiting();
-    // A coordinator that has just started gets a minute to learn the cluster's state.
-    const auto begin = [&](const Coordinator& server) {
-        Result<Json::Value> operation;
-        repeat_until(std::chrono::minutes{1}, [&] {
-            operation = begin_operation(server, vote, terminal);
-            return operation || waiting.deadline.has_expired() ||
-                   (operation.error().code != kNotKnown && !was_not_asked(operation.error()));
-        });
-        return operation;
-    };
-    return run_operation({.waiting = waiting, .begin = begin}, replacement.choice, terminal);
+        return !done || prepared.goal.step == coordinator::kReplaceBroker
+                   ? replacement_exit_code(code, terminal.failure().code)
+                   : add_vote(replacement);
+    });
 }
 
 int run_node_replace(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
@@ -293,17 +249,14 @@ int run_node_replace(const Reader& read, const ClusterChoice& choice, Terminal& 
         const auto checked = check_lost_host(read_lost_host(read), choice, terminal);
         return checked ? kExitDone : report_error(terminal, checked.error());
     }
-    NodeReplacement replacement{
-        .request = {.node = read.argument(),
-                    .accept_loss = read.flag("accept-loss"),
-                    .also_lost = read.texts("also-lost")},
-        .yes = read.flag("yes"),
-        .is_preview = read.flag("dry-run"),
-        .reason = read.text("reason").value_or("replace " + read.argument()),
-        .waits = !read.flag("no-wait"),
-        .timeout = read.duration("timeout"),
-        .choice = choice,
-        .terminal = terminal};
+    const NodeReplacement replacement{
+        {.node = read.argument(),
+         .accept_loss = read_consent(read).loss,
+         .also_lost = read.texts("also-lost"),
+         .reason = read.text("reason").value_or("replace " + read.argument())},
+        read,
+        choice,
+        terminal};
     if (const auto code = replace_through_coordinator(replacement)) {
         return *code;
     }
@@ -338,10 +291,7 @@ CommandSpec node_replace_spec() {
         .arguments = {{.value = value(ValueKind::node, "NODE"),
                        .help = "A node name, such as kafka-0",
                        .required = true}},
-        .options = {{.name = "accept-loss",
-                     .value = flag(),
-                     .help = "Accept the loss of records that only this broker had"},
-                    {.name = "also-lost",
+        .options = {{.name = "also-lost",
                      .value = value(ValueKind::node, "NODE"),
                      .help = "Another broker whose offline replicas are permanently lost",
                      .repeatable = true},
@@ -354,7 +304,8 @@ CommandSpec node_replace_spec() {
                           .plans = true,
                           .timeout = "10m",
                           .timeout_help = "How long to wait for the broker to become ready"},
-        .confirms = kDoNotAsk,
+        .confirms = "With --lost-host, confirm that the machine is switched off for good",
+        .risks = {Risk::loss},
         .examples = {{"ballast node replace kafka-2",
                       "Rebuild a broker if no records would be lost"},
                      {"ballast node replace kafka-2 --accept-loss",

@@ -3,43 +3,39 @@
 
 #include "common/base/display_width.hpp"
 #include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/operations/operation_exit_codes.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/operations/staged_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
-#include "coordinator/contract/codec.hpp"
 #include "coordinator/reconcile/replica_stages.hpp"
 
 namespace ballast::cli {
 namespace {
 
-int run_replace_replica(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const bool is_preview = read.flag("dry-run");
-    start_operation_result(is_preview, terminal);
-    const auto request = contract::request_body(
-        contract::ReplaceReplica{.node = read.all_arguments().front(),
-                                 .partition = read.all_arguments().back(),
-                                 .allow_unavailable = read.flag("allow-unavailable")},
-        read.text("reason").value_or(""));
-    const auto plan = plan_or_continue(request, choice, is_preview);
-    const auto details = contract::details_of<contract::ReplaceReplica>(plan);
-    if (!details) {
-        return report_error(terminal, details.error());
-    }
-    const auto checked = check_staged_plan(*plan);
-    terminal.result()["copies"] = text_array(details->copies);
-    if (is_preview || !checked) {  // Otherwise the operation reports them.
-        for (const auto& copy : details->copies) {
-            terminal.write(printable(copy) + "\n");
+Result<int> run_replace_replica(const Reader& read, const ClusterChoice& choice,
+                                Terminal& terminal) {
+    start_operation_result(read.flag("dry-run"), terminal);
+    const auto request =
+        granted(api::ReplaceReplicaRequest{.node = read.all_arguments().front(),
+                                           .partition = read.all_arguments().back(),
+                                           .reason = read.text("reason").value_or("")},
+                {}, read);
+    TRY(const auto plan, plan_or_continue(api::write(request), read, choice));
+    terminal.result()["copies"] = json_array(*plan.details.copies);
+    if (read.flag("dry-run") ||
+        !check_staged_plan(plan)) {  // Otherwise the operation reports them.
+        for (const auto& copy : *plan.details.copies) {
+            terminal.write(printable(copy.asString()) + "\n");
         }
-        return checked ? kExitDone : report_error(terminal, checked.error());
     }
-    const int code =
-        run_operation({.request = request, .waiting = read_waiting(read)}, choice, terminal);
+    TRY(const int code,
+        run_staged(request, plan, "yes", {.waiting = read_waiting(read)}, read, choice, terminal));
     const auto& failure = terminal.failure().code;
     return code == kExitNo &&
                    (failure == coordinator::kNoSoundCopy || failure == coordinator::kCopyNeeded)
@@ -52,7 +48,7 @@ int run_replace_replica(const Reader& read, const ClusterChoice& choice, Termina
 std::vector<CommandSpec> replace_replica_rows() {
     return {
         {.path = "node replace-replica",
-         .run = run_replace_replica,
+         .run = reporting<run_replace_replica>,
          .summary = "Replace a broker's damaged copy of one partition",
          .text =
              "Verifies the checksums of all copies, moves the leadership to a sound one, and "

@@ -26,23 +26,23 @@ constexpr std::array<std::pair<std::string_view, int>, 3> kExits{{{"NODE_REFUSED
                                                                   {"NODE_SILENT", kExitUnreachable},
                                                                   {"NO_PROGRESS", kExitTimedOut}}};
 
-SteadyTime::duration took(const Json::Value& node) {
-    const auto began = parse_rfc3339(node["began"].asString());
-    const auto ended = parse_rfc3339(node["ended"].asString());
+SteadyTime::duration took(const api::OperationNode& node) {
+    const auto began = parse_rfc3339(*node.began);
+    const auto ended = parse_rfc3339(*node.ended);
     return began && ended ? std::chrono::duration_cast<SteadyTime::duration>(*ended - *began)
                           : SteadyTime::duration{0};
 }
 
-void show(const Json::Value& operation, const SeveralNodes& nodes, std::set<std::string>& told,
+void show(const api::Operation& operation, const SeveralNodes& nodes, std::set<std::string>& told,
           LiveArea& area, const Terminal& terminal) {
-    for (const auto& node : operation["nodes"]) {
-        const auto name = node["name"].asString();
-        if (node["turn"] == "done" && node["note"] == "" && told.insert(name).second) {
+    for (const auto& node : operation.nodes) {
+        const auto& name = node.name;
+        if (node.turn == "done" && node.note.empty() && told.insert(name).second) {
             area.print_above(nodes.line(name, took(node)));
         }
     }
     if (terminal.is_tty()) {
-        area.show(to_live_lines(wait_lines(operation["waits"], terminal)));
+        area.show(to_live_lines(wait_lines(operation.waits, terminal)));
     }
 }
 
@@ -67,37 +67,36 @@ bool await_coordinator(const ClusterFolder& folder) {
 
 }  // namespace
 
-std::expected<Json::Value, int> follow_nodes(const Coordinator& coordinator,
-                                             const Json::Value& operation,
-                                             const SeveralNodes& nodes, Terminal& terminal) {
+std::expected<api::Operation, int> follow_nodes(const Coordinator& coordinator,
+                                                const api::Operation& operation,
+                                                const SeveralNodes& nodes, Terminal& terminal) {
     LiveArea area(terminal);
     std::set<std::string> told;
-    auto end = watch_operation(coordinator, operation["id"].asString(), terminal,
+    auto end = watch_operation(coordinator, operation.id, terminal,
                                [&](const auto& now) { show(now, nodes, told, area, terminal); },
                                {.timeout = nodes.waiting.deadline.timeout});
     area.clear();
     return end;
 }
 
-int report_end(const Json::Value& operation, Terminal& terminal) {
-    const auto id = operation["id"].asString();
-    const auto state = operation["state"].asString();
-    const auto message = operation["message"].asString();
+int report_end(const api::Operation& operation, Terminal& terminal) {
+    const auto& id = operation.id;
+    const auto& state = operation.state;
+    const auto& message = operation.message;
     std::vector<std::string> untouched;
     int code = kExitDone;
-    for (const auto& node : operation["nodes"]) {
-        if (node["turn"] == "done" && node["note"] != "") {
-            print_problem(terminal, fmt::format("{} was skipped: {}", node["name"].asString(),
-                                                node["note"].asString()));
+    for (const auto& node : operation.nodes) {
+        if (node.turn == "done" && !node.note.empty()) {
+            print_problem(terminal, fmt::format("{} was skipped: {}", node.name, node.note));
             code = kExitNo;
-        } else if (node["turn"] == "waiting" && node["began"].isNull()) {
-            untouched.push_back(node["name"].asString());
+        } else if (node.turn == "waiting" && !node.began.is_set()) {
+            untouched.push_back(node.name);
         }
     }
     if (state == "DONE") {
         return code;
     }
-    const auto failure = operation["code"].asString();
+    const auto& failure = operation.code;
     print_problem(terminal, !failure.empty() ? message
                                              : fmt::format("{} is {}{}", id, to_lower(state),
                                                            message.empty() ? "" : ": " + message));
@@ -131,7 +130,7 @@ std::optional<int> have_done(const ClusterChoice& choice, const SeveralNodes& no
         choice.on_acting_directly(*absence);
         return std::nullopt;
     }
-    const auto follow = [&](const Coordinator& coordinator, const Json::Value& operation) {
+    const auto follow = [&](const Coordinator& coordinator, const api::Operation& operation) {
         const auto end = follow_nodes(coordinator, operation, nodes, terminal);
         return end ? report_end(*end, terminal) : end.error();
     };

@@ -14,6 +14,7 @@
 #include "coordinator/cli/client/cluster_choice.hpp"
 #include "coordinator/cli/frame/deadline.hpp"
 #include "coordinator/cli/output/terminal.hpp"
+#include "coordinator/contract/messages.hpp"
 #include "coordinator/host/client/coordinator_client.hpp"
 
 namespace ballast::cli {
@@ -30,12 +31,12 @@ std::optional<int> have_done(const ClusterChoice& choice, const SeveralNodes& no
                              Terminal& terminal);
 
 // Prints the line of each node that is done, and returns as watch_operation() does.
-std::expected<Json::Value, int> follow_nodes(const Coordinator& coordinator,
-                                             const Json::Value& operation,
-                                             const SeveralNodes& nodes, Terminal& terminal);
+std::expected<api::Operation, int> follow_nodes(const Coordinator& coordinator,
+                                                const api::Operation& operation,
+                                                const SeveralNodes& nodes, Terminal& terminal);
 
 // What went wrong, and the nodes that were not touched, on standard error; the exit code of an
 // operation that moves no more.
-int report_end(const Json::Value& operation, Terminal& terminal);
+int report_end(const api::Operation& operation, Terminal& terminal);
 
 }  // namespace ballast::cli

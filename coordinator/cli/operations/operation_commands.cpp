@@ -9,10 +9,11 @@
 #include "common/base/text.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/operations/confirmed_rollback.hpp"
+#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/operations/operation_exit_codes.hpp"
 #include "coordinator/cli/operations/operation_pages.hpp"
 #include "coordinator/cli/operations/operation_show.hpp"
+#include "coordinator/cli/operations/run_change.hpp"
 #include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/preview_page.hpp"
@@ -36,25 +37,21 @@ Result<std::string> find_id(const Coordinator& coordinator, const std::string& g
                    ? Result<std::string>(given)
                    : fail(ErrorKind::not_found, fmt::format("there is no operation {}", given));
     }
-    TRY(const auto answer, ask_coordinator(coordinator, {.target = "/v1/operations"}));
-    const auto& operations = answer["operations"];
+    TRY(const auto operations, list_operations(coordinator));
     if (operations.empty()) {
         return fail(ErrorKind::not_found, "no operation has run on this cluster yet");
     }
-    const auto unfinished =
-        std::find_if(operations.begin(), operations.end(), [](const Json::Value& operation) {
-            return operation["kind"] != "drain" && operation["state"] != "DONE" &&
-                   operation["state"] != "CANCELLED";
-        });
-    if (unfinished != operations.end()) {
-        return (*unfinished)["id"].asString();
+    if (const auto unfinished = std::ranges::find_if(operations, blocks_others);
+        unfinished != operations.end()) {
+        return unfinished->id;
     }
+    const auto& newest = operations.front();
     for (const auto& other : operations) {
-        if (operations[0]["kind"] == "drain" && other["ended"] > operations[0]["created"]) {
-            return other["id"].asString();
+        if (newest.kind == "drain" && *other.ended > newest.created) {
+            return other.id;
         }
     }
-    return operations[0]["id"].asString();
+    return newest.id;
 }
 
 struct ChosenOperation {
@@ -68,34 +65,25 @@ Result<ChosenOperation> chosen_operation(const Reader& read, Result<Coordinator>
     return ChosenOperation{std::move(coordinator), std::move(id)};
 }
 
-int print_operation(Page page, const Reader& read, const ClusterChoice& choice,
+int print_operation(decltype(&operation_page) page, const Reader& read, const ClusterChoice& choice,
                     Terminal& terminal) {
     const auto chosen = chosen_operation(read, coordinator_of(choice));
     const auto operation =
-        chosen ? ask_coordinator(chosen->coordinator, {.target = "/v1/operations/" + chosen->id})
-               : std::unexpected(chosen.error());
+        chosen ? get_operation(chosen->coordinator, chosen->id) : std::unexpected(chosen.error());
     return print_or_report(operation, read.output(), page, terminal);
 }
 
-Result<Json::Value> post_verb(const ChosenOperation& chosen, std::string_view verb,
-                              const Json::Value& body = Json::objectValue) {
-    return ask_coordinator(chosen.coordinator,
-                           {.method = "POST",
-                            .target = fmt::format("/v1/operations/{}/{}", chosen.id, verb),
-                            .body = to_json(body)});
-}
-
-Result<Json::Value> request_steering(std::string_view verb, const Reader& read,
-                                     const Coordinator& server, Terminal& terminal) {
+Result<api::Operation> request_steering(std::string_view verb, const Reader& read,
+                                        const Coordinator& server, Terminal& terminal) {
     TRY(const auto chosen, chosen_operation(read, server));
-    TRY(auto operation, post_verb(chosen, verb));
-    if (verb == "pause" && operation["state"] == "PAUSING" && operation.isMember("moves")) {
+    TRY(auto operation, steer_operation(chosen.coordinator, chosen.id, verb));
+    if (verb == "pause" && operation.state == "PAUSING" && operation.moves.is_set()) {
         terminal.write_error(
             "note: partitions that are already being copied finish first; to abort them and move "
             "the finished ones back, run `ballast operations cancel`\n");
     }
-    if (operation["state"] == "CANCELLING" && operation["kind"] == "maintenance") {
-        if (const auto staged = coordinator::read_staged(operation)) {
+    if (operation.state == "CANCELLING" && operation.kind == "maintenance") {
+        if (const auto staged = coordinator::read_staged(api::write(operation))) {
             terminal.write_error(terminal.suggested(
                 fmt::format("note: {}\n", printable(cancel_consequence(*staged)))));
         }
@@ -130,8 +118,8 @@ int steer(std::string_view verb, std::string_view wanted_state, const Reader& re
 }
 
 int run_operations_list(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto answer = ask(choice, {.target = "/v1/operations"});
-    return print_or_report(answer, read.output(), operation_list_page, terminal);
+    return print_or_report(get<api::Operations>(choice, "/v1/operations"), read.output(),
+                           operation_list_page, terminal);
 }
 
 int run_operations_watch(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
@@ -162,32 +150,24 @@ int run_operations_cancel(const Reader& read, const ClusterChoice& choice, Termi
     return steer("cancel", "CANCELLED", read, choice, terminal);
 }
 
-int run_operations_rollback(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    if (read.flag("dry-run")) {
-        return preview_verb("rollback", read, choice, terminal);
-    }
-    const auto begin = [&](const Coordinator& server) -> Result<Json::Value> {
-        TRY(const auto chosen, chosen_operation(read, server));
-        const auto post = [&](Json::Value body) {
-            if (const auto reason = read.text("reason")) {
-                body["reason"] = *reason;
-            }
-            if (read.flag("allow-unavailable")) {
-                body["allow_unavailable"] = true;
-            }
-            if (read.flag("allow-client-errors")) {
-                body["allow_client_errors"] = true;
-            }
-            return post_verb(chosen, "rollback", body);
-        };
-        return start_rollback(post, read_confirm_flags(read), terminal);
-    };
-    return run_operation(
-        {.waiting = read_waiting(read),
-         .format = read.output(),
-         .begin = begin,
-         .report_failure = [&](const Error& error) { return report_error(terminal, error); }},
-        choice, terminal);
+Result<int> run_operations_rollback(const Reader& read, const ClusterChoice& choice,
+                                    Terminal& terminal) {
+    TRY(const auto chosen, chosen_operation(read, coordinator_of(choice)));
+    TRY(const auto plan, api::read<api::Diff>(ask_for_preview(
+                             choice, fmt::format("/v1/plan/operations/{}/rollback", chosen.id))));
+    return run_change(
+        {.preview = *plan.preview, .is_sent_anyway = true}, read, terminal,
+        [&](const Accepted& accepted) {
+            const auto request =
+                granted(api::RollbackRequest{.reason = read.text("reason")}, accepted, read);
+            const auto begin = [&](const Coordinator& server) {
+                return steer_operation(server, chosen.id, "rollback", api::write(request));
+            };
+            const int code =
+                run_operation({.waiting = read_waiting(read), .begin = begin}, choice, terminal);
+            flatten_operation_result(terminal);
+            return code;
+        });
 }
 
 ArgumentSpec one_operation() {
@@ -252,7 +232,8 @@ CommandSpec watch_spec() {
 CommandSpec rollback_spec() {
     auto command = steering(
         about_one(
-            "operations rollback", run_operations_rollback, "Roll back a configuration change",
+            "operations rollback", reporting<run_operations_rollback>,
+            "Roll back a configuration change",
             "Starts a new operation that applies the cluster configuration from before the given "
             "one, with the same safety checks as `ballast apply`. It also undoes a cancelled or "
             "failed apply on the nodes that it has already changed. The rollback is refused if "
@@ -265,8 +246,7 @@ CommandSpec rollback_spec() {
         "refused: the operation is still in progress or did not change the configuration, the "
         "configuration has changed since, or the rollback is not safe now or was not confirmed");
     command.operation = OperationSpec{.plans = true, .restarts = true};
-    command.options.push_back(allow_client_errors_option());
-    return with_confirm_options(std::move(command));
+    return with_consents(std::move(command));
 }
 
 }  // namespace

@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "common/base/collect.hpp"
 #include "common/base/display_width.hpp"
 #include "common/base/units.hpp"
 #include "coordinator/cli/output/table.hpp"
@@ -26,58 +27,52 @@ std::string time_of_day(const std::string& moment) {
     return moment.size() > 19 ? moment.substr(11, 8) + "Z" : moment;
 }
 
-std::string nodes_done(const Json::Value& operation) {
-    return fmt::format("{}/{}", operation["nodes_done"].asInt64(),
-                       operation["nodes_total"].asInt64());
+std::string nodes_done(const auto& operation) {
+    return fmt::format("{}/{}", operation.nodes_done, operation.nodes_total);
 }
 
-std::string time_left(const Json::Value& operation) {
-    return operation["eta_seconds"].isIntegral() && operation["eta_seconds"].asInt64() > 0
-               ? fmt::format(
-                     ", about {} left",
-                     format_duration(std::chrono::seconds(operation["eta_seconds"].asInt64())))
+std::string time_left(const api::Operation& operation) {
+    return *operation.eta_seconds > 0
+               ? fmt::format(", about {} left",
+                             format_duration(std::chrono::seconds(*operation.eta_seconds)))
                : std::string();
 }
 
 // Of replicas that move: how far, and how fast.
-std::string moved(const Json::Value& moves) {
-    if (!moves.isObject()) {
-        return {};
+std::string moved(const api::OperationMoves& moves) {
+    const auto partitions =
+        fmt::format(", {} of {} partitions", moves.partitions_done, moves.partitions);
+    if (moves.bytes == 0) {
+        return moves.partitions == 0 ? std::string() : partitions;
     }
-    const auto partitions = fmt::format(", {} of {} partitions", moves["partitions_done"].asInt64(),
-                                        moves["partitions"].asInt64());
-    if (moves["bytes"].asInt64() == 0) {
-        return moves["partitions"].asInt64() == 0 ? std::string() : partitions;
-    }
-    const auto rate = moves["rate"].asInt64();
-    return fmt::format("{}, {} of {} copied{}", partitions,
-                       rounded_size(moves["bytes_done"].asInt64()),
-                       rounded_size(moves["bytes"].asInt64()),
+    const auto rate = *moves.rate;
+    return fmt::format("{}, {} of {} copied{}", partitions, rounded_size(moves.bytes_done),
+                       rounded_size(moves.bytes),
                        rate > 0 ? fmt::format(" at {}/s", rounded_size(rate)) : "");
 }
 
 // Partitions for a reassignment, otherwise nodes.
-std::string progress_of(const Json::Value& operation) {
-    const auto partitions = moved(operation["moves"]);
-    return partitions.empty() && operation["nodes_total"].asInt64() > 0
+std::string progress_of(const api::Operation& operation) {
+    const auto partitions = moved(*operation.moves);
+    return partitions.empty() && operation.nodes_total > 0
                ? fmt::format(", {} nodes", nodes_done(operation))
                : partitions;
 }
 
 // What this broker takes.
-std::string note_of(const Json::Value& node, const Json::Value& operation) {
-    for (const auto& broker : operation["moves"]["brokers"]) {
-        if (broker["name"] == node["name"]) {
-            return fmt::format("{} of {}", rounded_size(broker["bytes_done"].asInt64()),
-                               rounded_size(broker["bytes"].asInt64()));
+std::string note_of(const api::OperationNode& node, const api::Operation& operation) {
+    for (const auto& broker : *operation.moves->brokers) {
+        if (broker.name == node.name) {
+            return fmt::format("{} of {}", rounded_size(broker.bytes_done),
+                               rounded_size(broker.bytes));
         }
     }
-    return text_member(node, "note");
+    return printable(node.note);
 }
 
 // What clients felt, where it was more than they are used to.
-std::string felt(const Json::Value& operation) {
-    const auto longest = operation["longest_wait_ms"].asInt64();
+std::string felt(const api::Operation& operation) {
+    const auto longest = operation.longest_wait_ms;
     return longest < 100 ? std::string()
                          : fmt::format(", longest canary stall {:.1f} s",
                                        static_cast<double>(longest) / 1000);
@@ -98,18 +93,18 @@ std::string next_step(const std::string& id, const std::string& state) {
 
 }  // namespace
 
-std::string wait_lines(const Json::Value& waits, const Terminal& terminal) {
+std::string wait_lines(const std::vector<api::Blocker>& waits, const Terminal& terminal) {
     std::string out;
     for (const auto& wait : waits) {
-        out += fmt::format("  waiting: {}  {}\n",
-                           terminal.paint(Colour::yellow, text_member(wait, "code")),
-                           text_member(wait, "message"));
+        out +=
+            fmt::format("  waiting: {}  {}\n", terminal.paint(Colour::yellow, printable(wait.code)),
+                        printable(wait.message));
     }
     return out;
 }
 
-std::string operation_list_page(const Json::Value& answer, const Terminal& terminal) {
-    if (answer["operations"].empty()) {
+std::string operation_list_page(const api::Operations& answer, const Terminal& terminal) {
+    if (answer.operations.empty()) {
         return "no operation has run on this cluster yet\n";
     }
     Table table({{.title = "ID"},
@@ -118,75 +113,79 @@ std::string operation_list_page(const Json::Value& answer, const Terminal& termi
                  {.title = "STARTED"},
                  {.title = "BY"},
                  {.title = "REASON"}});
-    for (const auto& operation : answer["operations"]) {
+    for (const auto& operation : answer.operations) {
         // Nobody has paused a drain that is complete.
-        const auto state = operation["state"] == "PAUSED" && operation["code"] == "DRAINED"
+        const auto state = operation.state == "PAUSED" && *operation.code == "DRAINED"
                                ? "DRAINED"
-                               : text_member(operation, "state");
-        table.add({{text_member(operation, "id")},
+                               : printable(operation.state);
+        table.add({{printable(operation.id)},
                    {state, state_colour(state)},
                    {nodes_done(operation)},
-                   {text_member(operation, "created").substr(0, 19) + "Z"},
-                   {text_member(operation, "by")},
-                   {text_member(operation, "reason")}});
+                   {printable(operation.created).substr(0, 19) + "Z"},
+                   {printable(operation.by)},
+                   {printable(operation.reason)}});
     }
     return table.render(terminal);
 }
 
-std::string operation_line(const Json::Value& operation, const Terminal& terminal) {
-    const auto state = text_member(operation, "state");
-    const auto message = text_member(operation, "message");
-    const auto id = text_member(operation, "id");
-    const auto step = text_member(operation["document"], "step");
+std::string operation_line(const api::Operation& operation, const Terminal& terminal) {
+    const auto state = printable(operation.state);
+    const auto message = printable(operation.message);
+    const auto id = printable(operation.id);
+    const auto step = printable(*operation.document->step);
     return fmt::format("{}: {}{}{}{}{}{}\n", id, terminal.paint(state_colour(state), state),
                        message.empty() ? "" : " (" + message + ")", step.empty() ? "" : ", " + step,
                        progress_of(operation), time_left(operation), felt(operation)) +
            // That message has its own next steps.
-           (operation["code"] == "CLIENT_ERRORS" ? "" : next_step(id, state));
+           (operation.code == "CLIENT_ERRORS" ? "" : next_step(id, state));
 }
 
-std::string operation_page(const Json::Value& operation, const Terminal& terminal) {
+std::string operation_page(const api::Operation& operation, const Terminal& terminal) {
     Table table({{.title = "NODE"}, {.title = "PHASE"}, {.title = "NOTE"}});
-    for (const auto& node : operation["nodes"]) {
-        const auto phase = text_member(node, "phase");
-        table.add({{text_member(node, "name")},
+    for (const auto& node : operation.nodes) {
+        const auto phase = printable(node.phase);
+        table.add({{printable(node.name)},
                    {phase, phase == "done"      ? Colour::green
                            : phase == "waiting" ? Colour::dim
                                                 : Colour::yellow},
                    {note_of(node, operation), Colour::dim}});
     }
     return operation_line(operation, terminal) + table.render(terminal) +
-           wait_lines(operation["waits"], terminal);
+           wait_lines(operation.waits, terminal);
 }
 
-std::string operation_story(const Json::Value& operation, const Terminal& terminal) {
+std::string operation_story(const api::Operation& operation, const Terminal& terminal) {
     auto out = operation_line(operation, terminal);
     for (const auto& line : history_lines(operation, {})) {
         out += "  " + line + "\n";
     }
-    return out + wait_lines(operation["waits"], terminal);
+    return out + wait_lines(operation.waits, terminal);
 }
 
-std::vector<std::string> history_lines(const Json::Value& operation, const Json::Value& known) {
-    const std::set<Json::Value> old(known.begin(), known.end());
+std::vector<std::string> history_lines(const api::Operation& operation,
+                                       const std::vector<api::OperationHistoryItem>& known) {
+    const auto text_of = [](const api::OperationHistoryItem& entry) {
+        return entry.at + entry.text;
+    };
+    const auto old = to_set(known, text_of);
     std::vector<std::string> lines;
-    for (const auto& entry : operation["history"]) {
-        if (!old.contains(entry)) {
-            lines.push_back(fmt::format("{}  {}", time_of_day(text_member(entry, "at")),
-                                        text_member(entry, "text")));
+    for (const auto& entry : operation.history) {
+        if (!old.contains(text_of(entry))) {
+            lines.push_back(
+                fmt::format("{}  {}", time_of_day(printable(entry.at)), printable(entry.text)));
         }
     }
     return lines;
 }
 
-std::string ProgressLog::next_line(const Json::Value& operation, SteadyTime now) {
+std::string ProgressLog::next_line(const api::Operation& operation, SteadyTime now) {
     constexpr std::chrono::seconds kInterval{5};
-    const auto progress = moved(operation["moves"]);
+    const auto progress = moved(*operation.moves);
     if (progress.empty() || (printed_at_ && now - *printed_at_ < kInterval)) {
         return {};
     }
-    auto line = fmt::format("{}: {}{}{}\n", text_member(operation, "id"),
-                            text_member(operation, "state"), progress, time_left(operation));
+    auto line = fmt::format("{}: {}{}{}\n", printable(operation.id), printable(operation.state),
+                            progress, time_left(operation));
     if (line == printed_) {
         return {};
     }

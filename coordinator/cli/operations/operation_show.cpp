@@ -21,12 +21,12 @@ namespace {
 constexpr std::chrono::seconds kWorthTelling{30};  // each restart waits for this and that
 
 // Without what moves all the time.
-Json::Value essence_of(Json::Value operation) {
-    operation.removeMember("eta_seconds");
-    for (auto& wait : operation["waits"]) {
-        wait.removeMember("message");
+Json::Value essence_of(api::Operation operation) {
+    operation.eta_seconds = std::nullopt;
+    for (auto& wait : operation.waits) {
+        wait.message.clear();
     }
-    return operation;
+    return api::write(operation);
 }
 
 class Watch {
@@ -47,17 +47,17 @@ class Watch {
         if (!end) {
             return end.error();
         }
-        const auto state = (*end)["state"].asString();
-        const bool is_incomplete = (*end)["code"] == coordinator::kIncomplete;
-        if (!is_incomplete && (state == "DONE" || state == wanted_state || is_moving(*end))) {
+        const auto state = end->state;
+        const bool is_incomplete = end->code == coordinator::kIncomplete;
+        if (!is_incomplete && (state == "DONE" || state == wanted_state || is_moving(end->state))) {
             return kExitDone;
         }
-        const auto message = (*end)["message"].asString();
+        const auto message = end->message;
         terminal_.failure() = {
             .message =
                 fmt::format("{} is {}{}", id_, is_incomplete ? "incomplete" : to_lower(state),
                             message.empty() ? "" : ": " + message),
-            .code = (*end)["code"].asString(),
+            .code = end->code,
             .next = "ballast operations explain " + id_};
         return kExitNo;
     }
@@ -69,13 +69,13 @@ class Watch {
     Told told_;
     Terminal& terminal_;
     SystemClock clock_;
-    Json::Value shown_;    // to a program
-    Json::Value printed_;  // the history
-    std::string waits_;    // codes, and since when
+    Json::Value shown_;                               // to a program
+    std::vector<api::OperationHistoryItem> printed_;  // the history
+    std::string waits_;                               // codes, and since when
     std::optional<SteadyTime> waits_since_;
     ProgressLog progress_;
 
-    void show(const Json::Value& operation, LiveArea& area) {
+    void show(const api::Operation& operation, LiveArea& area) {
         if (format_ != OutputFormat::text) {
             tell_program(operation);
             return;
@@ -83,33 +83,33 @@ class Watch {
         for (const auto& line : history_lines(operation, printed_)) {
             area.print_above(line);
         }
-        printed_ = operation["history"];
+        printed_ = operation.history;
         if (terminal_.is_tty()) {
             area.show(to_live_lines(operation_page(operation, terminal_)));
-        } else if (is_moving(operation)) {
+        } else if (is_moving(operation.state)) {
             terminal_.write(progress_.next_line(operation, clock_.steady()));
-            tell_lasting_waits(operation["waits"]);
+            tell_lasting_waits(operation.waits);
         } else {
             terminal_.write(operation_line(operation, terminal_));
         }
     }
 
-    void tell_program(const Json::Value& operation) {
+    void tell_program(const api::Operation& operation) {
         if (told_ == Told::end) {
-            if (!is_moving(operation)) {
-                print(operation, format_, operation_page, terminal_);
+            if (!is_moving(operation.state)) {
+                terminal_.write(structured_text(api::write(operation), format_));
             }
         } else if (auto essence = essence_of(operation); essence != shown_) {
-            terminal_.write(stream_item(operation, format_));
+            terminal_.write(stream_item(api::write(operation), format_));
             shown_ = std::move(essence);
         }
     }
 
     // In a log there would be nothing for hours, and no reason.
-    void tell_lasting_waits(const Json::Value& waits) {
+    void tell_lasting_waits(const std::vector<api::Blocker>& waits) {
         std::string codes;
         for (const auto& wait : waits) {
-            codes += wait["code"].asString() + " ";
+            codes += wait.code + " ";
         }
         if (codes != waits_) {
             waits_ = codes;

@@ -22,12 +22,20 @@ constexpr std::chrono::seconds kCoordinatorAway{60};
 // Facts that are missing come within seconds, and the coordinator waits for them.
 constexpr std::chrono::seconds kBegin{30};
 
-Result<Json::Value> post_operation(const Coordinator& coordinator, const Json::Value& body) {
+std::string operation_continues(const Deadline& deadline) {
+    return "the operation continues in the background" +
+           (deadline.follow_up.empty() ? "" : ". When it has finished, " + deadline.follow_up);
+}
+
+}  // namespace
+
+Result<Json::Value> post_once(const Coordinator& coordinator, const std::string& path,
+                              const Json::Value& body, std::chrono::seconds limit) {
     const http::ClientRequest request{.method = "POST",
-                                      .target = "/v1/operations",
+                                      .target = path,
                                       .body = to_json(body),
                                       .headers = {{"Idempotency-Key", random_hex(16)}}};
-    auto operation = ask_coordinator(coordinator, request, kBegin);
+    auto operation = ask_coordinator(coordinator, request, limit);
     const auto is_lost = [&] {
         return !operation && operation.error().kind == ErrorKind::unreachable;
     };
@@ -38,7 +46,7 @@ Result<Json::Value> post_operation(const Coordinator& coordinator, const Json::V
     const SystemClock clock;
     const auto ends = clock.steady() + kCoordinatorAway;
     while (is_lost() && clock.steady() < ends && !interrupts.wait(kLookAgain)) {
-        operation = ask_coordinator(coordinator, request, kBegin);
+        operation = ask_coordinator(coordinator, request, limit);
     }
     if (is_lost()) {
         operation.error().message +=
@@ -47,36 +55,45 @@ Result<Json::Value> post_operation(const Coordinator& coordinator, const Json::V
     return operation;
 }
 
-std::string operation_continues(const Deadline& deadline) {
-    return "the operation continues in the background" +
-           (deadline.follow_up.empty() ? "" : ". When it has finished, " + deadline.follow_up);
-}
-
-}  // namespace
-
-bool is_moving(const Json::Value& operation) {
-    const auto state = operation["state"].asString();
+bool is_moving(std::string_view state) {
     return state == "RUNNING" || state == "PAUSING" || state == "CANCELLING";
 }
 
-Result<std::string> active_operation(const ClusterChoice& choice) {
-    TRY(const auto answer, ask(choice, {.target = "/v1/operations"}));
-    for (const auto& operation : answer["operations"]) {
-        if (operation["kind"] != "drain" && operation["state"] != "DONE" &&
-            operation["state"] != "CANCELLED") {
-            return operation["id"].asString();
-        }
-    }
-    return std::string();
+Result<std::vector<api::OperationSummary>> list_operations(const Coordinator& coordinator) {
+    TRY(auto answer,
+        api::read<api::Operations>(ask_coordinator(coordinator, {.target = "/v1/operations"})));
+    return std::move(answer.operations);
 }
 
-Result<Json::Value> begin_operation(const Coordinator& coordinator, const Json::Value& request,
-                                    Terminal& terminal) {
-    auto operation = post_operation(coordinator, request);
-    if (operation) {
-        terminal.result()["operation"] = *operation;
-    }
-    return operation;
+Result<api::Operation> get_operation(const Coordinator& coordinator, const std::string& id) {
+    return api::read<api::Operation>(
+        ask_coordinator(coordinator, {.target = "/v1/operations/" + id}));
+}
+
+Result<api::Operation> steer_operation(const Coordinator& coordinator, const std::string& id,
+                                       std::string_view verb, const Json::Value& body) {
+    return api::read<api::Operation>(
+        ask_coordinator(coordinator, {.method = "POST",
+                                      .target = fmt::format("/v1/operations/{}/{}", id, verb),
+                                      .body = to_json(body)}));
+}
+
+bool blocks_others(const api::OperationSummary& operation) {
+    return operation.kind != "drain" && operation.state != "DONE" && operation.state != "CANCELLED";
+}
+
+Result<std::string> active_operation(const ClusterChoice& choice) {
+    TRY(const auto coordinator, coordinator_of(choice));
+    TRY(const auto operations, list_operations(coordinator));
+    const auto active = std::ranges::find_if(operations, blocks_others);
+    return active == operations.end() ? "" : active->id;
+}
+
+Result<api::Operation> begin_operation(const Coordinator& coordinator, const Json::Value& request,
+                                       Terminal& terminal) {
+    TRY(const auto operation, post_once(coordinator, "/v1/operations", request, kBegin));
+    terminal.result()["operation"] = operation;
+    return api::read<api::Operation>(operation);
 }
 
 Error timeout_error(const Deadline& deadline, std::string_view subject, std::string_view outcome) {
@@ -87,18 +104,10 @@ Error timeout_error(const Deadline& deadline, std::string_view subject, std::str
             {}};
 }
 
-int report_not_begun(const Error& error, Terminal& terminal) {
-    return report_error(terminal, error,
-                        error.code == "OPERATION_ACTIVE" ? "ballast operations explain"
-                        : error.code == "NOT_SAFE" || error.code == kNotKnown ? "ballast health"
-                                                                              : "");
-}
-
-std::expected<Json::Value, int> watch_operation(const Coordinator& coordinator,
-                                                const std::string& id, Terminal& terminal,
-                                                const std::function<void(const Json::Value&)>& show,
-                                                const Deadline& deadline,
-                                                const IsEnough& is_enough) {
+std::expected<api::Operation, int> watch_operation(
+    const Coordinator& coordinator, const std::string& id, Terminal& terminal,
+    const std::function<void(const api::Operation&)>& show, const Deadline& deadline,
+    const IsEnough& is_enough) {
     InterruptWait interrupts;
     const SystemClock clock;
     const auto watch_command = "ballast operations watch " + id;
@@ -106,14 +115,14 @@ std::expected<Json::Value, int> watch_operation(const Coordinator& coordinator,
     http::ClientRequest request{.target = "/v1/operations/" + id};
     std::chrono::milliseconds pause{};
     do {
-        auto operation = ask_coordinator(coordinator, request);
+        auto operation = api::read<api::Operation>(ask_coordinator(coordinator, request));
         request.headers = {{"Prefer", "wait=1"}};
         pause = operation ? kBetweenAnswers : kLookAgain;
         if (operation) {
             heard = clock.steady();
-            terminal.result()["operation"] = *operation;
+            terminal.result()["operation"] = api::write(*operation);
             show(*operation);
-            if (!is_moving(*operation) || (is_enough && is_enough(*operation))) {
+            if (!is_moving(operation->state) || (is_enough && is_enough(*operation))) {
                 return *std::move(operation);
             }
         } else if (operation.error().kind != ErrorKind::unreachable ||

@@ -12,6 +12,7 @@
 #include "coordinator/cli/operations/operation_exit_codes.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/operations/roll_parts.hpp"
+#include "coordinator/cli/operations/run_change.hpp"
 #include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
@@ -30,70 +31,38 @@ constexpr std::string_view kRollUnavailableHelp =
     "factor 1, or not above min.insync.replicas); the plan lists the partitions that "
     "become unavailable";
 
-struct PlanRollOptions {
-    std::string role;                 // kafka, zookeeper or all
-    std::vector<std::string> nodes;   // empty: all of the role
-    std::optional<int> max_parallel;  // empty: as many as is safe
-    int spare = 0;
-    bool allow_unavailable = false;
-    OutputFormat output = OutputFormat::text;
-    bool replaces_restart_command = false;  // The stored one is then no reason to refuse.
-    bool is_dry_run = false;  // Then another operation in the way fails the command too.
-    bool supersedes = false;
-};
-
 // The body of POST /v1/plan, which is also the greater part of that of POST /v1/operations.
-Json::Value plan_request(const PlanRollOptions& options) {
-    Json::Value request;
-    request["kind"] = "roll";
-    request["role"] = options.role;
-    request["nodes"] = text_array(options.nodes);
-    request["max_parallel"] =
-        options.max_parallel ? Json::Value(*options.max_parallel) : Json::Value("auto");
-    request["spare"] = options.spare;
-    request["allow_unavailable"] = options.allow_unavailable;
-    return request;
+api::RollRequest roll_request(const Reader& read) {
+    const auto parallel = read.integer("max-parallel");
+    return granted(
+        api::RollRequest{.role = read.text("role").value_or("all"),
+                         .nodes = read.texts("node"),
+                         .max_parallel = parallel ? Json::Value(*parallel) : Json::Value("auto"),
+                         .spare = read.integer("spare").value_or(0)},
+        {}, read);
 }
 
-int run_plan_roll(const PlanRollOptions& options, const ClusterChoice& choice, Terminal& terminal) {
-    const auto nodes = find_nodes_of(choice, options.nodes, options.role);
-    auto plan =
-        nodes ? ask_roll_plan(plan_request(options), choice) : std::unexpected(nodes.error());
-    if (!plan) {
-        return report_error(terminal, plan.error());
-    }
-    if (options.replaces_restart_command) {
-        for (const auto& blocker : std::exchange((*plan)["refused"], Json::arrayValue)) {
-            if (blocker["code"] != kAmbiguousCommand) {
-                (*plan)["refused"].append(blocker);
-            }
-        }
-    }
-    auto preview = preview_from_json((*plan)["preview"]);
+Result<int> run_plan_roll(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto request = roll_request(read);
+    TRY_VOID(find_nodes_of(choice, *request.nodes, *request.role));
+    TRY(auto plan, ask_roll_plan(request, choice));
+    // A stored restart command that is about to be replaced is no reason to refuse.
+    const auto is_replaced = [&](const auto& one) {
+        return read.flag("restart-command") && one.code == kAmbiguousCommand;
+    };
+    std::erase_if(plan.refused, is_replaced);
+    auto& preview = plan.preview.edit();
     const auto is_lifted = [&](const Objection& one) {
-        return (options.replaces_restart_command && one.code == kAmbiguousCommand) ||
-               (options.supersedes && one.option == "supersede");
+        return is_replaced(one) || (read.flag("supersede") && one.option == "supersede");
     };
     if (std::erase_if(preview.refusals, is_lifted) > 0 && preview.refusals.empty()) {
-        preview = roll_preview(*plan);
+        preview = roll_preview(plan);
     }
-    (*plan)["preview"] = to_json_value(preview);
-    print(*plan, options.output, answer_preview_page, terminal);
-    const int code = plan_exit_code(*plan);
-    return code == kExitDone && options.is_dry_run && is_refused(preview) ? kExitRefused : code;
-}
-
-PlanRollOptions read_plan(const Reader& read) {
-    return PlanRollOptions{.role = read.text("role").value_or("all"),
-                           .nodes = read.texts("node"),
-                           .max_parallel = read.integer("max-parallel"),  // not a number: auto
-                           .spare = read.integer("spare").value_or(0),
-                           .allow_unavailable = read.flag("allow-unavailable"),
-                           .output = read.output()};
-}
-
-int run_plan_roll_command(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    return run_plan_roll(read_plan(read), choice, terminal);
+    print_or_report<api::Plan>(plan, read.output(), plan_page, terminal);
+    // Another operation that is in the way fails only a dry run.
+    const int code = plan_exit_code(plan);
+    return code == kExitDone && read.flag("dry-run") && !check_not_refused(preview) ? kExitRefused
+                                                                                    : code;
 }
 
 // The command goes into a local file, because the API must not let anyone run programs.
@@ -126,22 +95,18 @@ Result<void> settle_restart_command(const Reader& read, const ClusterChoice& cho
 
 Result<int> run_roll_command(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     TRY_VOID(settle_restart_command(read, choice));
-    auto plan = read_plan(read);
-    plan.replaces_restart_command =
-        read.flag("restart-command") && find_cluster(choice.name, choice.dir);
     if (read.flag("dry-run")) {
-        plan.is_dry_run = true;
-        plan.supersedes = read.flag("supersede");
-        return run_plan_roll(plan, choice, terminal);
+        return run_plan_roll(read, choice, terminal);
     }
-    TRY_VOID(find_nodes_of(choice, plan.nodes, plan.role));
-    auto request = plan_request(plan);
-    request["reason"] = read.text("reason").value_or("");
-    request["progress_deadline_seconds"] = static_cast<Json::Int64>(
-        std::chrono::ceil<std::chrono::seconds>(read.duration("progress-deadline")).count());
-    request["supersede"] = read.flag("supersede");
-    return run_operation({.request = request, .waiting = read_waiting(read), .format = plan.output},
-                         choice, terminal);
+    auto request = roll_request(read);
+    TRY_VOID(find_nodes_of(choice, *request.nodes, *request.role));
+    request.reason = read.text("reason").value_or("");
+    request.progress_deadline_seconds =
+        std::chrono::ceil<std::chrono::seconds>(read.duration("progress-deadline")).count();
+    request.supersede = read.flag("supersede");
+    return run_operation(
+        {.request = api::write(request), .waiting = read_waiting(read), .format = read.output()},
+        choice, terminal);
 }
 
 std::vector<OptionSpec> with_roll_options(std::vector<OptionSpec> more) {
@@ -168,7 +133,7 @@ std::vector<OptionSpec> with_roll_options(std::vector<OptionSpec> more) {
 
 CommandSpec plan_roll_spec() {
     return {.path = "plan roll",
-            .run = run_plan_roll_command,
+            .run = reporting<run_plan_roll>,
             .summary = "Show the batches of a rolling restart",
             .text =
                 "Shows each batch and why it is safe, and changes nothing. Brokers share a batch "

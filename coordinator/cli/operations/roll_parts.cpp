@@ -9,21 +9,22 @@
 
 namespace ballast::cli {
 
-Result<Json::Value> ask_roll_plan(const Json::Value& request, const ClusterChoice& choice) {
+Result<api::Plan> ask_roll_plan(const api::RollRequest& request, const ClusterChoice& choice) {
     constexpr std::chrono::seconds kReadsAllTopics{60};
     TRY(const auto coordinator, coordinator_of(choice));
-    const http::ClientRequest question{
-        .method = "POST", .target = "/v1/plan", .body = to_json(request), .only_reads = true};
-    return request.isMember("kafka_version")
-               ? ask_coordinator(coordinator, question, kReadsAllTopics)
-               : ask_coordinator(coordinator, question);
+    const http::ClientRequest question{.method = "POST",
+                                       .target = "/v1/plan",
+                                       .body = to_json(api::write(request)),
+                                       .only_reads = true};
+    return api::read<api::Plan>(request.kafka_version.is_set()
+                                    ? ask_coordinator(coordinator, question, kReadsAllTopics)
+                                    : ask_coordinator(coordinator, question));
 }
 
-int plan_exit_code(const Json::Value& plan) {
-    const auto& refused = plan["refused"];
-    const bool is_known = std::ranges::any_of(
-        refused, [](const Json::Value& blocker) { return !blocker["unknown"].asBool(); });
-    return refused.empty() ? kExitDone : is_known ? kExitRefused : kExitUnreachable;
+int plan_exit_code(const api::Plan& plan) {
+    return plan.refused.empty()                                        ? kExitDone
+           : std::ranges::all_of(plan.refused, &api::Blocker::unknown) ? kExitUnreachable
+                                                                       : kExitRefused;
 }
 
 Result<void> check_restart_command(const ClusterFolder& folder,

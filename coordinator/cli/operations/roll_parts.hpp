@@ -4,6 +4,7 @@
 #include <json/value.h>
 
 #include "coordinator/cli/client/cluster_choice.hpp"
+#include "coordinator/contract/messages.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 
 namespace ballast::cli {
@@ -11,8 +12,8 @@ namespace ballast::cli {
 inline constexpr const char* kAmbiguousCommand = "RESTART_COMMAND_AMBIGUOUS";
 
 // POST /v1/plan. Errors: as ask().
-Result<Json::Value> ask_roll_plan(const Json::Value& request, const ClusterChoice& choice);
-int plan_exit_code(const Json::Value& plan);
+Result<api::Plan> ask_roll_plan(const api::RollRequest& request, const ClusterChoice& choice);
+int plan_exit_code(const api::Plan& plan);
 
 // The coordinator checks the stored command. This checks a new one for the chosen nodes, which are
 // all of the role if none is named. Errors: refused, and those of the files.

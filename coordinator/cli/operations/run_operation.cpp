@@ -6,6 +6,7 @@
 #include "coordinator/cli/operations/operation_pages.hpp"
 #include "coordinator/cli/operations/operation_show.hpp"
 #include "coordinator/cli/operations/staged_operation.hpp"
+#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/operations/operation.hpp"
 
@@ -17,20 +18,16 @@ bool is_request_with_stages(const Json::Value& request) {
     return kind && coordinator::has_stages(*kind);
 }
 
-Result<Json::Value> resume_or_begin(const Json::Value& request, const ClusterChoice& choice,
-                                    const Coordinator& coordinator, Terminal& terminal) {
+Result<api::Operation> resume_or_begin(const Json::Value& request, const Coordinator& coordinator,
+                                       Terminal& terminal) {
     auto earlier =
-        is_request_with_stages(request) ? unfinished_operation(request, choice) : Json::Value();
-    if (earlier.isNull()) {
+        is_request_with_stages(request) ? unfinished_operation(request, coordinator) : std::nullopt;
+    if (!earlier) {
         return begin_operation(coordinator, request, terminal);
     }
-    const auto id = earlier["id"].asString();
-    terminal.write(fmt::format("continuing {}, which has the same goal\n", id));
-    return is_moving(earlier)
-               ? Result<Json::Value>(std::move(earlier))
-               : ask_coordinator(coordinator, {.method = "POST",
-                                               .target = "/v1/operations/" + id + "/resume",
-                                               .body = "{}"});
+    terminal.write(fmt::format("continuing {}, which has the same goal\n", earlier->id));
+    return is_moving(earlier->state) ? *std::move(earlier)
+                                     : steer_operation(coordinator, earlier->id, "resume");
 }
 
 }  // namespace
@@ -38,28 +35,35 @@ Result<Json::Value> resume_or_begin(const Json::Value& request, const ClusterCho
 int run_operation(const OperationRun& run, const ClusterChoice& choice, Terminal& terminal) {
     const auto coordinator = coordinator_of(choice);
     const auto operation = !coordinator ? std::unexpected(coordinator.error())
-                           : run.begin
-                               ? run.begin(*coordinator)
-                               : resume_or_begin(run.request, choice, *coordinator, terminal);
+                           : run.begin  ? run.begin(*coordinator)
+                                        : resume_or_begin(run.request, *coordinator, terminal);
     if (!operation) {
         return run.report_failure ? run.report_failure(operation.error())
-                                  : report_not_begun(operation.error(), terminal);
+                                  : report_refused(operation.error(), terminal);
     }
-    terminal.result()["operation"] = *operation;
+    terminal.result()["operation"] = api::write(*operation);
     if (!run.waiting.waits()) {
-        print(*operation, run.format, operation_line, terminal);
-        return kExitDone;
+        return print_or_report(operation, run.format, operation_line, terminal);
     }
     if (run.follow) {
         return run.follow(*coordinator, *operation);
     }
     const int code =
-        show_operation(*coordinator, (*operation)["id"].asString(), run.format, Told::end,
-                       run.waiting.deadline, terminal, run.wanted_state, run.is_enough);
+        show_operation(*coordinator, operation->id, run.format, Told::end, run.waiting.deadline,
+                       terminal, run.wanted_state, run.is_enough);
     // A stage can refuse what the plan could not foresee.
     const bool was_refused =
         is_request_with_stages(run.request) && terminal.failure().code == "NOT_SAFE";
     return code == kExitNo && was_refused ? kExitRefused : code;
+}
+
+api::Operation last_operation(Terminal& terminal) {
+    return api::read<api::Operation>(std::as_const(terminal.result())["operation"])
+        .value_or(api::Operation());
+}
+
+void flatten_operation_result(Terminal& terminal) {
+    add_to_result(terminal.result().get("operation", {}), terminal);
 }
 
 Result<void> check_waits(const Waiting& waiting, std::string_view reason) {

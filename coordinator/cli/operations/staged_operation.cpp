@@ -13,103 +13,76 @@
 #include "coordinator/preview/preview.hpp"
 
 namespace ballast::cli {
-namespace {
 
-constexpr const char* kStagedPlanPath = "/v1/plan/operation";
-
-}  // namespace
-
-Result<Json::Value> plan_staged(const Json::Value& request, const ClusterChoice& choice) {
-    constexpr std::chrono::seconds kPlans{60};
+Result<api::StagedPlan> plan_staged(const Json::Value& request, const ClusterChoice& choice) {
     constexpr std::chrono::seconds kLearns{30};
-    TRY(const auto coordinator, coordinator_of(choice));
-    const auto ask_once = [&] {
-        return ask_coordinator(coordinator,
-                               {.method = "POST",
-                                .target = kStagedPlanPath,
-                                .body = to_json(request),
-                                .only_reads = true},
-                               kPlans);
-    };
-    auto plan = ask_once();
+    Result<api::StagedPlan> plan;
     const auto is_settled = [&] {
-        return !plan || std::as_const(*plan)["refusal"]["code"] != kNotKnown;
+        plan = api::read<api::StagedPlan>(ask_for_preview(choice, "/v1/plan/operation", request));
+        return !plan || *plan->refusal->code != kNotKnown;
     };
     if (!is_settled()) {
-        repeat_until(kLearns, [&] {
-            plan = ask_once();
-            return is_settled();
-        });
+        repeat_until(kLearns, is_settled);
     }
     return plan;
 }
 
-Result<void> check_staged_plan(const Json::Value& plan) {
-    if (const auto other = plan["blocked_by"].asString(); !other.empty()) {
+std::optional<api::Operation> unfinished_operation(const Json::Value& request,
+                                                   const Coordinator& coordinator) {
+    for (const auto& listed :
+         list_operations(coordinator).value_or(std::vector<api::OperationSummary>())) {
+        if (*listed.subject == coordinator::subject_of(request) && blocks_others(listed) &&
+            listed.state != "CANCELLING") {
+            return get_operation(coordinator, listed.id)
+                .value_or(api::Operation{.id = listed.id, .state = listed.state});
+        }
+    }
+    return std::nullopt;
+}
+
+Result<api::StagedPlan> plan_or_continue(const Json::Value& request, const Reader& read,
+                                         const ClusterChoice& choice) {
+    TRY(const auto coordinator, coordinator_of(choice));
+    const auto earlier =
+        read.flag("dry-run") ? std::nullopt : unfinished_operation(request, coordinator);
+    TRY(auto plan, plan_staged(request, choice));
+    if (earlier) {
+        return api::StagedPlan{
+            .goal = *earlier->goal, .details = plan.details, .node_control = plan.node_control};
+    }
+    return plan;
+}
+
+Result<void> check_staged_plan(const api::StagedPlan& plan) {
+    if (plan.blocked_by.is_set()) {
         return fail(ErrorKind::refused,
                     fmt::format("{0} has not ended; wait for it with `ballast operations watch "
                                 "{0}` or cancel it with `ballast operations cancel {0}`, then run "
                                 "this command again",
-                                other),
+                                *plan.blocked_by),
                     "OPERATION_ACTIVE");
     }
-    const auto& refusal = plan["refusal"];
-    if (refusal.isNull()) {
+    const auto& [option, code, message] = *plan.refusal;
+    if (!plan.refusal.is_set() || *code == "NOTHING_TO_DO") {
         return {};
     }
-    const Error error{refusal["code"] == kNotKnown ? ErrorKind::unreachable : ErrorKind::refused,
-                      refusal["message"].asString(), refusal["code"].asString()};
-    const auto option = refusal["option"].asString();
-    return std::unexpected(option.empty() ? error : lifted_by(error, option));
+    const Error error{*code == kNotKnown ? ErrorKind::unreachable : ErrorKind::refused, *message,
+                      *code};
+    return std::unexpected(option->empty() ? error : lifted_by(error, *option));
 }
 
-int report_staged_dry_run(const Result<Json::Value>& plan, Terminal& terminal) {
-    if (!plan) {
-        return report_error(terminal, plan.error());
+Result<int> run_plan(const api::StagedPlan& plan, std::string word, const Reader& read,
+                     Terminal& terminal, const SendChange& send) {
+    const auto checked = check_staged_plan(plan);
+    if (!checked && !read.flag("dry-run")) {
+        print_preview({.warnings = plan.preview->warnings, .losses = plan.preview->losses}, false,
+                      false, terminal);
+        return std::unexpected(checked.error());
     }
-    const auto preview = preview_from_json((*plan)["preview"]);
-    const int code = report_dry_run(preview, terminal);
+    TRY(const int code, run_change({*plan.preview, std::move(word)}, read, terminal, send));
     // The plan ends at its refusal, so nothing is known about the request with another flag.
-    const auto checked = check_staged_plan(*plan);
-    return code != kExitDone || checked || preview.changes_nothing
-               ? code
-               : report_error(terminal, checked.error());
-}
-
-Json::Value with_irreversible_accepted(Json::Value request, const Json::Value& plan) {
-    if (plan.isMember("irreversible")) {
-        request["accept_irreversible"] = true;
-    }
-    return request;
-}
-
-Json::Value unfinished_operation(const Json::Value& request, const ClusterChoice& choice) {
-    const auto answer = ask(choice, {.target = "/v1/operations"}).value_or(Json::Value());
-    for (const auto& operation : answer["operations"]) {
-        const auto& state = operation["state"];
-        if (operation["subject"] == coordinator::subject_of(request) && state != "DONE" &&
-            state != "CANCELLED" && state != "CANCELLING") {
-            return operation;
-        }
-    }
-    return {};
-}
-
-Result<Json::Value> plan_or_continue(const Json::Value& request, const ClusterChoice& choice,
-                                     bool dry_run) {
-    const auto earlier = dry_run ? Json::Value() : unfinished_operation(request, choice);
-    TRY(auto plan, plan_staged(request, choice));
-    if (!earlier.isNull()) {
-        TRY(const auto operation,
-            ask(choice, {.target = "/v1/operations/" + earlier["id"].asString()}));
-        plan["goal"] = operation["goal"];
-        plan["stages"] = operation["stages"];
-        plan["refusal"] = Json::Value();
-    }
-    if (dry_run || !earlier.isNull()) {
-        plan["blocked_by"] = Json::Value();
-    }
-    return plan;
+    TRY_VOID(plan.preview->changes_nothing ? Result<void>() : checked);
+    return code;
 }
 
 }  // namespace ballast::cli

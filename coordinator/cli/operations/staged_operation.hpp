@@ -1,33 +1,43 @@
-// Plans an operation that has stages.
+// Plans and runs an operation that has stages.
 #pragma once
 
-#include <json/value.h>
+#include <optional>
+#include <string>
 
-#include "common/base/result.hpp"
-#include "coordinator/cli/client/cluster_choice.hpp"
-#include "coordinator/cli/output/terminal.hpp"
-#include "coordinator/state/cluster_folder.hpp"
+#include "coordinator/cli/operations/run_change.hpp"
+#include "coordinator/cli/operations/run_operation.hpp"
 
 namespace ballast::cli {
 
 // POST /v1/plan/operation. A coordinator that has just started gets half a minute to learn the
 // cluster's state. A refusal is part of the answer. Errors: as ask_coordinator().
-Result<Json::Value> plan_staged(const Json::Value& request, const ClusterChoice& choice);
+Result<api::StagedPlan> plan_staged(const Json::Value& request, const ClusterChoice& choice);
 
-// Why that plan cannot start now: its refusal, or OPERATION_ACTIVE.
-Result<void> check_staged_plan(const Json::Value& plan);
-// Prints the plan's preview, and returns the exit code.
-int report_staged_dry_run(const Result<Json::Value>& plan, Terminal& terminal);
+// The unfinished operation that an earlier request with the same subject started.
+std::optional<api::Operation> unfinished_operation(const Json::Value& request,
+                                                   const Coordinator& coordinator);
 
-// Adds the consent that the plan asks for, once the user has given it.
-Json::Value with_irreversible_accepted(Json::Value request, const Json::Value& plan);
+// plan_staged(), but if that operation exists, the plan has its goal and stages, and needs no
+// consent.
+Result<api::StagedPlan> plan_or_continue(const Json::Value& request, const Reader& read,
+                                         const ClusterChoice& choice);
 
-// The unfinished operation that an earlier request with the same subject started, or null.
-Json::Value unfinished_operation(const Json::Value& request, const ClusterChoice& choice);
+// Why the plan cannot start now: its refusal other than NOTHING_TO_DO, or OPERATION_ACTIVE.
+Result<void> check_staged_plan(const api::StagedPlan& plan);
 
-// plan_staged(), but if that unfinished operation exists, the plan has its goal and stages, and no
-// refusal. No operation blocks a dry run.
-Result<Json::Value> plan_or_continue(const Json::Value& request, const ClusterChoice& choice,
-                                     bool dry_run);
+// run_change() for that plan, which ends at its refusal.
+Result<int> run_plan(const api::StagedPlan& plan, std::string word, const Reader& read,
+                     Terminal& terminal, const SendChange& send);
+
+// All of it, for a command that has nothing to do between the consent and the start.
+template <class Request>
+Result<int> run_staged(const Request& request, const api::StagedPlan& plan, std::string word,
+                       OperationRun run, const Reader& read, const ClusterChoice& choice,
+                       Terminal& terminal) {
+    return run_plan(plan, std::move(word), read, terminal, [&](const Accepted& accepted) {
+        run.request = api::write(granted(request, accepted, read));
+        return run_operation(run, choice, terminal);
+    });
+}
 
 }  // namespace ballast::cli

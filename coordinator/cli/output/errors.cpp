@@ -27,6 +27,14 @@ int report_error(Terminal& terminal, const Error& error, std::string_view next) 
     return exit_code;
 }
 
+int report_refused(const Error& error, Terminal& terminal) {
+    const auto* const next = error.code == "OPERATION_ACTIVE" ? "ballast operations explain"
+                             : error.code == "NOT_SAFE" || error.code == kNotKnown
+                                 ? "ballast health"
+                                 : "";
+    return report_error(terminal, error, next);
+}
+
 int report_usage(Terminal& terminal, const UsageError& error) {
     print_problem(terminal, error.hint.empty() ? error.message : error.message + "; " + error.hint);
     terminal.failure().next = error.next;

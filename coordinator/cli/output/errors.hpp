@@ -15,4 +15,7 @@ int report_error(Terminal& terminal, const Error& error, std::string_view next =
 // The message, the hint and the command's usage; returns 2.
 int report_usage(Terminal& terminal, const UsageError& error);
 
+// The same, with what to look at if an operation or the cluster's state is in the way.
+int report_refused(const Error& error, Terminal& terminal);
+
 }  // namespace ballast::cli

@@ -6,11 +6,11 @@
 #include <algorithm>
 #include <vector>
 
+#include <set>
 #include "common/base/advice.hpp"
 #include "common/base/collect.hpp"
 #include "common/base/display_width.hpp"
 #include "common/base/text.hpp"
-#include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
@@ -70,9 +70,20 @@ bool is_final_refusal(const Objection& objection) {
 }
 
 std::string preview_conditions(const Preview& preview) {
+    std::set<std::string> flags;
+    for (const auto& effect : *preview.effects) {
+        if (std::ranges::count(preview.accepts, *effect.risk) > 0) {
+            flags.insert(
+                flag_for(*effect.intended ? row_of(Risk::irreversible).member : *effect.risk));
+        }
+    }
     auto out = preview.confirmation.empty()
                    ? ""
-                   : labeled_line("needs a confirmation: ", preview.confirmation);
+                   : labeled_line("needs a confirmation: ",
+                                  preview.confirmation +
+                                      (flags.empty() ? ""
+                                                     : fmt::format(" Without a terminal, add {}.",
+                                                                   fmt::join(flags, " and "))));
     for (const auto& objection : preview.refusals) {
         if (!is_final_refusal(objection)) {
             out += labeled_line(fmt::format("needs {}: ", flag_for(objection.option)),
@@ -98,52 +109,40 @@ std::string preview_page(const Preview& preview, const Terminal& terminal) {
                          to_vector(final_refusals(preview), objection_text));
 }
 
-void print_preview(const Preview& preview, bool is_dry_run, OutputFormat format,
-                   Terminal& terminal) {
-    const auto description = preview_description(preview, terminal);
-    if (!is_structured(format)) {
-        terminal.write(terminal.suggested(description));
-    } else if (terminal.can_ask() && !is_dry_run) {  // A question may follow.
-        terminal.write_error(description);
+void print_preview(const Preview& preview, bool is_dry_run, bool is_one_page, Terminal& terminal) {
+    const auto harms = preview_harms(preview) + (is_dry_run ? preview_conditions(preview) : "");
+    // With JSON, a description is of use only to a person who may be asked next.
+    if (!is_structured(terminal.format()) || is_one_page || (terminal.can_ask() && !is_dry_run)) {
+        terminal.write(terminal.suggested(preview_description(preview, terminal) +
+                                          (is_one_page ? harms : "")));
     }
-    terminal.write_error(preview_harms(preview) + (is_dry_run ? preview_conditions(preview) : ""));
+    terminal.write_error(is_one_page ? "" : harms);
 }
 
-void drop_lifted_refusals(Preview& preview, std::string_view option) {
-    std::erase_if(preview.refusals, [&](const Objection& one) { return one.option == option; });
+Result<void> check_not_refused(const Preview& preview) {
+    const auto refusals = final_refusals(preview);
+    return refusals.empty()
+               ? Result<void>()
+               : fail(ErrorKind::refused, join(to_vector(refusals, objection_text), "\n  "),
+                      refusals.front().code);
 }
 
-bool is_refused(const Preview& preview) {
-    return !final_refusals(preview).empty();
-}
-
-int report_dry_run(const Preview& preview, Terminal& terminal) {
+int report_dry_run(const Result<Preview>& preview, Terminal& terminal) {
+    if (!preview) {
+        return report_error(terminal, preview.error());
+    }
     terminal.collect_result();
     terminal.result()["dry_run"] = true;
-    terminal.result()["preview"] = to_json_value(preview);
-    print_preview(preview, true, terminal.format(), terminal);
-    return report_refusal(preview, terminal);
-}
-
-int report_refusal(const Preview& preview, Terminal& terminal) {
-    const auto refusals = final_refusals(preview);
-    if (refusals.empty()) {
-        return kExitDone;
-    }
-    return report_not_begun({ErrorKind::refused, join(to_vector(refusals, objection_text), "\n  "),
-                             refusals.front().code},
-                            terminal);
-}
-
-std::string answer_preview_page(const Json::Value& answer, const Terminal& terminal) {
-    return preview_page(preview_from_json(answer["preview"]), terminal);
+    terminal.result()["preview"] = api::write(*preview);
+    print_preview(*preview, true, false, terminal);
+    const auto checked = check_not_refused(*preview);
+    return checked ? kExitDone : report_refused(checked.error(), terminal);
 }
 
 int report_dry_run(const Result<Json::Value>& answer, Terminal& terminal) {
-    if (!answer) {
-        return report_error(terminal, answer.error());
-    }
-    return report_dry_run(preview_from_json((*answer)["preview"]), terminal);
+    const auto plan = api::read<api::PreviewAnswer>(answer);
+    return report_dry_run(plan ? Result<Preview>(plan->preview) : std::unexpected(plan.error()),
+                          terminal);
 }
 
 }  // namespace ballast::cli

@@ -13,25 +13,16 @@ namespace ballast::cli {
 
 // All parts as one text, for the commands whose result is a plan.
 std::string preview_page(const Preview& preview, const Terminal& terminal);
-// The same for the member `preview` of an answer.
-std::string answer_preview_page(const Json::Value& answer, const Terminal& terminal);
+// Prints what the change does, with warnings and losses on standard error unless `is_one_page`. A
+// dry run also gets what the change needs. Refusals are left to check_not_refused().
+void print_preview(const Preview& preview, bool is_dry_run, bool is_one_page, Terminal& terminal);
 
-// Prints what the change does, with warnings and losses on standard error. A dry run also gets
-// what the change needs. Refusals are left to the request, or to report_dry_run().
-void print_preview(const Preview& preview, bool is_dry_run, OutputFormat format,
-                   Terminal& terminal);
+// Errors: refused, with all refusals that no flag lifts.
+Result<void> check_not_refused(const Preview& preview);
 
-// For a command that has the flag for this member.
-void drop_lifted_refusals(Preview& preview, std::string_view option);
-
-// Whether it has a refusal that no flag lifts.
-bool is_refused(const Preview& preview);
-// Reports those as the command's error, and returns the exit code.
-int report_refusal(const Preview& preview, Terminal& terminal);
-
-// Prints all of it, makes it the command's result, and returns the exit code.
-int report_dry_run(const Preview& preview, Terminal& terminal);
-// The same for the answer of a route that has only a preview, or for its error.
+// Prints the preview, makes it the command's result, and returns the exit code.
+int report_dry_run(const Result<Preview>& preview, Terminal& terminal);
+// The same for the answer of a route that has a preview.
 int report_dry_run(const Result<Json::Value>& answer, Terminal& terminal);
 
 }  // namespace ballast::cli

@@ -6,14 +6,15 @@
 #include "common/base/json.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/operations/operation_exit_codes.hpp"
 #include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/operations/staged_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/cli/output/preview_page.hpp"
 #include "coordinator/cli/scaling/balance_requests.hpp"
 #include "coordinator/cli/scaling/reassignment_file.hpp"
-#include "coordinator/contract/codec.hpp"
 #include "coordinator/reconcile/log_dir_stages.hpp"
 
 namespace ballast::cli {
@@ -21,155 +22,128 @@ namespace {
 
 constexpr std::int64_t kMostReplicas = 32;
 
-struct RebalanceOptions {
-    std::vector<std::string> exclude;  // topics
-    std::vector<std::string> leave;    // nodes
-    std::string topic;
-    int replicas = 0;
-    bool leaders = false;
-    bool disks = false;  // of each broker by itself; nothing else
-    std::string empty;   // one of these, that gives all it has to the others
-    std::string plan;    // a file
-    std::string throttle;
-    std::string reason;
-    bool dry_run = false;
-    OutputFormat output = OutputFormat::text;
-    bool yes = false;  // do not ask before a replication factor is lowered
-    Waiting waiting = {};
-};
-
-Result<Json::Value> request_of(const RebalanceOptions& options) {
-    if (const auto throttle = parse_throttle(options.throttle); !throttle) {
-        return std::unexpected(throttle.error());
-    }
-    Json::Value request;
-    request["leave"] = text_array(options.leave);
-    request["exclude"] = text_array(options.exclude);
-    request["leaders"] = options.leaders;
-    if (options.disks) {
-        if (!options.leave.empty() || !options.topic.empty() || options.leaders ||
-            !options.plan.empty()) {
+Result<api::RebalanceRequest> rebalance_request(const Reader& read) {
+    api::RebalanceRequest request{.leave = read.texts("leave"),
+                                  .exclude = read.texts("exclude"),
+                                  .topic = read.text("topic"),
+                                  .replicas = read.integer("replication-factor"),
+                                  .leaders = read.flag("leaders"),
+                                  .reason = read.text("reason").value_or("")};
+    TRY(request.throttle, parse_throttle(read.text("throttle").value_or("auto")));
+    if (read.flag("disks") || read.flag("empty")) {
+        if (read.flag("leave") || read.flag("topic") || read.flag("leaders") || read.flag("plan")) {
             return fail(ErrorKind::invalid,
                         "--disks and --empty move replicas only within a broker, so they cannot be "
                         "combined with --leave, --topic, --leaders or --plan");
         }
-        request["disks"] = true;
-        request["empty"] = options.empty;
+        request.disks = true;
+        request.empty = read.text("empty").value_or("");
     }
-    if (options.topic.empty() != (options.replicas == 0)) {
+    if (request.topic.is_set() != request.replicas.is_set()) {
         return fail(ErrorKind::invalid, "--topic and --replication-factor must be used together");
     }
-    if (!options.topic.empty()) {
-        request["topic"] = options.topic;
-        request["replicas"] = options.replicas;
-    }
-    if (!options.plan.empty()) {
-        TRY(const auto text, read_file(options.plan, kLargestPlan));
-        auto plan = parse_reassignment_file(text);
+    if (const auto file = read.text("plan")) {
+        TRY(const auto text, read_file(*file, kLargestPlan));
+        const auto plan = api::read<api::PartitionPlan>(parse_reassignment_file(text));
         if (!plan) {
-            return std::unexpected(in_context(plan.error(), options.plan));
+            return std::unexpected(in_context(plan.error(), *file));
         }
-        request["plan"] = *std::move(plan);
+        request.plan = *plan;
     }
     return request;
 }
 
-Json::Value emptying_request(const RebalanceOptions& options) {
-    return contract::request_body(
-        contract::EmptyLogDir{.log_dir = options.empty,
-                              .exclude = options.exclude,
-                              .throttle = parse_throttle(options.throttle).value_or("auto")},
-        fmt::format("{} --empty {}",
-                    options.reason.empty() ? "ballast rebalance" : options.reason + ":",
-                    options.empty));
+std::string rebalance_page(const api::RebalancePlan& plan, const Terminal& terminal) {
+    return preview_page(*plan.preview, terminal);
 }
 
-int empty_directory(const RebalanceOptions& options, const ClusterChoice& choice,
-                    Terminal& terminal) {
-    const auto request = emptying_request(options);
-    if (const auto plan = plan_staged(request, choice); !plan) {
-        return report_error(terminal, plan.error());
+// Its JSON is the plan itself, which Kafka's tool can read. Another operation that is in the way
+// fails only a dry run.
+Result<int> show_rebalance(const api::RebalanceRequest& request, const Reader& read,
+                           const ClusterChoice& choice, Terminal& terminal) {
+    TRY(const auto plan, ask_for_plan(request, choice));
+    print_or_report<api::RebalancePlan>(plan, read.output(), rebalance_page, terminal);
+    return !plan.refused.empty() || (read.flag("dry-run") && !check_not_refused(*plan.preview))
+               ? kExitRefused
+               : kExitDone;
+}
+
+Result<int> empty_directory(const api::RebalanceRequest& moves, const Reader& read,
+                            const ClusterChoice& choice, Terminal& terminal) {
+    const auto request = api::write(api::EmptyLogDirRequest{
+        .log_dir = *moves.empty,
+        .exclude = moves.exclude,
+        .throttle = moves.throttle,
+        .reason = fmt::format("{} --empty {}",
+                              moves.reason->empty() ? "ballast rebalance" : *moves.reason + ":",
+                              *moves.empty)});
+    TRY(const auto plan, plan_staged(request, choice));
+    if (read.flag("dry-run")) {
+        return run_plan(plan, "yes", read, terminal, {});
     }
-    const auto waiting = options.waiting.by_default();
+    const auto waiting = read_waiting(read).by_default();
     const int code = run_operation({.request = request, .waiting = waiting}, choice, terminal);
-    if (!waiting.waits()) {
+    const auto whole = last_operation(terminal);
+    if (!waiting.waits() || whole.stages->empty()) {
         return code;
     }
     // The result is the last round of moves, or null if nothing had to move.
-    const auto whole = std::exchange(terminal.result()["operation"], Json::Value());
-    if (const auto moves = whole["stages"][0]["operation"].asString(); !moves.empty()) {
-        terminal.result()["operation"] =
-            ask(choice, {.target = "/v1/operations/" + moves}).value_or(whole);
-    }
-    return whole["code"] == coordinator::kMetadataLogRemains || whole["code"] == "TOO_MANY_ATTEMPTS"
+    const auto& round = whole.stages->front().operation;
+    terminal.result()["operation"] =
+        round.empty()
+            ? Json::Value()
+            : ask(choice, {.target = "/v1/operations/" + round}).value_or(api::write(whole));
+    return whole.code == coordinator::kMetadataLogRemains || whole.code == "TOO_MANY_ATTEMPTS"
                ? kExitRefused
                : code;
 }
 
-// Any other exit code than kExitDone means that the rebalance must not begin.
-int confirm_fewer_replicas(Json::Value& request, const RebalanceOptions& options,
-                           const ClusterChoice& choice, Terminal& terminal) {
-    const auto plan = ask_for_plan(request, choice);
-    if (!plan) {
-        return report_error(terminal, plan.error());
-    }
-    if ((*plan)["warnings"].empty() || !(*plan)["refused"].empty()) {
-        return kExitDone;
-    }
-    terminal.write_error(warning_lines(*plan));
-    if (!options.yes && !terminal.confirm("Replicas will be deleted.", "yes")) {
-        return report_error(
-            terminal,
-            {ErrorKind::refused, "the change was not confirmed, so nothing was changed", {}},
-            "type yes at the prompt, or add --yes");
-    }
-    request["accept_fewer_replicas"] = true;
-    return kExitDone;
+int begin_rebalance(const api::RebalanceRequest& request, const Reader& read,
+                    const ClusterChoice& choice, Terminal& terminal) {
+    const auto explain = [&](Error error) {
+        if (error.code == "NOTHING_TO_DO") {
+            terminal.write(request.leave->empty() ? error.message + "\n"
+                                                  : "no replica has to move\n");
+            return kExitDone;
+        }
+        // The reassignments of another operation make the coordinator refuse this one as not safe.
+        const auto active = error.code == "NOT_SAFE" ? active_operation(choice).value_or("") : "";
+        if (active.empty()) {
+            return report_refused(error, terminal);
+        }
+        error.message = fmt::format(
+            "{} is still in progress, so run this command again when it has finished; {}", active,
+            error.message);
+        return report_error(terminal, error, "ballast operations watch " + active);
+    };
+    const auto waiting = *request.disks ? read_waiting(read).by_default() : read_waiting(read);
+    return run_operation(
+        {.request = api::write(request), .waiting = waiting, .report_failure = explain}, choice,
+        terminal);
 }
 
-int run_rebalance(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const RebalanceOptions options{
-        .exclude = read.texts("exclude"),
-        .leave = read.texts("leave"),
-        .topic = read.text("topic").value_or(""),
-        .replicas = read.integer("replication-factor").value_or(0),
-        .leaders = read.flag("leaders"),
-        .disks =
-            read.path() == "rebalance" && (read.flag("disks") || read.text("empty").has_value()),
-        .empty = read.path() == "rebalance" ? read.text("empty").value_or("") : "",
-        .plan = read.text("plan").value_or(""),
-        .throttle = read.text("throttle").value_or("auto"),
-        .reason = read.text("reason").value_or(""),
-        .dry_run = read.flag("dry-run") || read.path().starts_with("plan"),
-        .output = read.output(),
-        .yes = read.path() == "rebalance" && read.flag("yes"),
-        .waiting = read_waiting(read)};
-    auto request = request_of(options);
-    if (!request) {
-        return report_error(terminal, request.error());
-    }
-    if (options.dry_run && !options.empty.empty() && !is_structured(options.output)) {
-        return report_staged_dry_run(plan_staged(emptying_request(options), choice), terminal);
-    }
-    if (options.dry_run) {
-        return plan_rebalance(*request, read.flag("dry-run"), options.output, choice, terminal);
+Result<int> run_rebalance(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    TRY(const auto request, rebalance_request(read));
+    const bool empties = !request.empty->empty();
+    if (read.path() != "rebalance" ||
+        (read.flag("dry-run") && (!empties || is_structured(read.output())))) {
+        return show_rebalance(request, read, choice, terminal);
     }
     terminal.collect_result();
     start_operation_result(false, terminal);
-    if (!options.topic.empty() || !options.plan.empty()) {
-        if (const int code = confirm_fewer_replicas(*request, options, choice, terminal);
-            code != kExitDone) {
-            return code;
-        }
+    const auto send = [&](const Accepted& accepted) {
+        return begin_rebalance(granted(request, accepted, read), read, choice, terminal);
+    };
+    Result<int> code;
+    if (empties) {
+        code = empty_directory(request, read, choice, terminal);
+    } else if (request.topic.is_set() ||
+               request.plan.is_set()) {  // No other one can drop replicas.
+        TRY(const auto plan, ask_for_plan(request, choice));
+        code = run_change({*plan.preview}, read, terminal, send);
+    } else {
+        code = send({});
     }
-    (*request)["throttle"] = options.throttle;
-    (*request)["reason"] = options.reason;
-    const int code =
-        options.empty.empty()
-            ? begin_rebalance(*std::move(request),
-                              options.disks ? options.waiting.by_default() : options.waiting,
-                              choice, terminal)
-            : empty_directory(options, choice, terminal);
     flatten_operation_result(terminal);
     return code;
 }
@@ -204,7 +178,7 @@ std::vector<OptionSpec> with_choice(std::vector<OptionSpec> more) {
 CommandSpec rebalance_spec() {
     return {
         .path = "rebalance",
-        .run = run_rebalance,
+        .run = reporting<run_rebalance>,
         .summary = "Reassign partitions to balance the brokers",
         .text =
             "Balances bytes, replicas and leaders across the brokers, aiming for a difference of "
@@ -230,6 +204,7 @@ CommandSpec rebalance_spec() {
              output({"text", "json", "yaml"})}),
         .operation = OperationSpec{.plans = true},
         .confirms = "Do not ask before lowering a replication factor",
+        .risks = {Risk::loss},
         .examples = {{"ballast rebalance --dry-run", "Show what would move"},
                      {"ballast rebalance --throttle 50MB/s --wait",
                       "Rebalance at a fixed rate and follow the progress"},
@@ -251,7 +226,7 @@ CommandSpec rebalance_spec() {
 
 CommandSpec plan_rebalance_spec() {
     return {.path = "plan rebalance",
-            .run = run_rebalance,
+            .run = reporting<run_rebalance>,
             .summary = "Show what a rebalance would move",
             .text =
                 "Shows how many partitions would be reassigned and how much data would be copied, "

@@ -31,13 +31,13 @@ Placement read_placement(const Reader& read) {
             .on = read.texts("on")};
 }
 
-Result<std::optional<contract::NodeHosts>> chosen_hosts(const Placement& placement) {
+Result<api::Maybe<api::TextMap>> chosen_hosts(const Placement& placement) {
     // A scale-in reads this file only after it has drained the brokers.
     if (std::error_code ignored;
         !placement.hosts.empty() && !std::filesystem::exists(placement.hosts, ignored)) {
         return fail(ErrorKind::not_found, "--hosts: there is no file " + placement.hosts.string());
     }
-    contract::NodeHosts hosts;
+    api::TextMap hosts;
     for (const auto& pair : placement.on) {
         const auto at = pair.find('=');
         if (at == 0 || at == std::string::npos || at + 1 == pair.size()) {
@@ -46,14 +46,14 @@ Result<std::optional<contract::NodeHosts>> chosen_hosts(const Placement& placeme
         }
         hosts[pair.substr(0, at)] = pair.substr(at + 1);
     }
-    return hosts.empty() ? std::nullopt : std::optional(hosts);
+    return api::if_any(std::move(hosts));
 }
 
-bool needs_bundles(const Json::Value& plan) {
-    return plan["node_control"] == "bundles";
+bool needs_bundles(const api::StagedPlan& plan) {
+    return plan.node_control == "bundles";
 }
 
-Result<void> check_placement(const Placement& placement, const Json::Value& plan) {
+Result<void> check_placement(const Placement& placement, const api::StagedPlan& plan) {
     if (needs_bundles(plan) && !placement.on.empty()) {
         return fail(ErrorKind::refused,
                     "--on needs hosts that have joined the coordinator; place the node in "
@@ -62,15 +62,14 @@ Result<void> check_placement(const Placement& placement, const Json::Value& plan
     return {};
 }
 
-Result<void> write_bundles(const Json::Value& goal, const Placement& placement,
+Result<void> write_bundles(const std::optional<api::Goal>& goal, const Placement& placement,
                            const ClusterFolder& folder, Terminal& terminal) {
     const ClusterChoice choice{.dir = folder.root};
     TRY(const auto present, document_in_force(choice));
     auto wanted = present;
-    if (!goal.isNull()) {
-        TRY(const auto role, parse_role(goal["role"].asString()));
-        TRY(const auto leaving, JsonView(goal).strings("leaving"));
-        wanted = with_replicas(present, role, goal["replicas"].asInt(), leaving);
+    if (goal) {
+        TRY(const auto role, parse_role(goal->role));
+        wanted = with_replicas(present, role, static_cast<int>(goal->replicas), goal->leaving);
     }
     TRY(const auto cluster, direct_cluster(choice));
     TRY(const auto metadata,
@@ -91,26 +90,26 @@ Result<void> write_bundles(const Json::Value& goal, const Placement& placement,
     return {};
 }
 
-Result<void> write_bundles_to_add(const Json::Value& plan, const Placement& placement,
+Result<void> write_bundles_to_add(const api::StagedPlan& plan, const Placement& placement,
                                   const ClusterFolder& folder, Terminal& terminal) {
-    const auto& goal = plan["goal"];
-    if (!needs_bundles(plan) || goal["joining"].empty()) {
+    const auto& goal = plan.goal;
+    if (!needs_bundles(plan) || goal.joining.empty()) {
         return {};
     }
-    TRY_VOID(write_bundles(plan["goal"], placement, folder, terminal));
+    TRY_VOID(write_bundles(plan.goal, placement, folder, terminal));
     terminal.write(
         fmt::format("\nrun `ballast node install ARCHIVE` on each host that has a new node, and on "
                     "the coordinator's host\nwaiting until {} {} nodes are serving ...\n",
-                    goal["replicas"].asInt(), goal["role"].asString()));
+                    goal.replicas, goal.role));
     return {};
 }
 
-Result<void> write_bundles_to_remove(const Json::Value& plan, const Placement& placement,
+Result<void> write_bundles_to_remove(const api::StagedPlan& plan, const Placement& placement,
                                      const ClusterFolder& folder, Terminal& terminal) {
-    if (!needs_bundles(plan) || plan["goal"]["leaving"].empty()) {
+    if (!needs_bundles(plan) || plan.goal.leaving.empty()) {
         return {};
     }
-    TRY_VOID(write_bundles(plan["goal"], placement, folder, terminal));
+    TRY_VOID(write_bundles(plan.goal, placement, folder, terminal));
     terminal.write(
         "\nrun `ballast node install ARCHIVE` first on each host that loses a node, which "
         "stops that node, and then on the coordinator's host\n");

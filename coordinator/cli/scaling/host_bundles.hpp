@@ -9,7 +9,7 @@
 #include "coordinator/cli/frame/argument_reader.hpp"
 #include "coordinator/cli/frame/command_table.hpp"
 #include "coordinator/cli/output/terminal.hpp"
-#include "coordinator/contract/requests.hpp"
+#include "coordinator/contract/messages.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 
 namespace ballast::cli {
@@ -25,23 +25,23 @@ OptionSpec on_host_option();
 Placement read_placement(const Reader& read);
 
 // Returns `on` for a request. Errors: invalid, not_found (the hosts file).
-Result<std::optional<contract::NodeHosts>> chosen_hosts(const Placement& placement);
+Result<api::Maybe<api::TextMap>> chosen_hosts(const Placement& placement);
 
 // Errors: refused, if the plan's cluster would ignore an option of the placement.
-Result<void> check_placement(const Placement& placement, const Json::Value& plan);
-bool needs_bundles(const Json::Value& plan);
+Result<void> check_placement(const Placement& placement, const api::StagedPlan& plan);
+bool needs_bundles(const api::StagedPlan& plan);
 // Such a plan refuses --no-wait.
 inline constexpr const char* kWritesBundles =
     "this command writes the host bundles as the operation proceeds";
 
 // Writes and lists the bundles for the members of a plan's goal, or for the present members if
 // the goal is null. Errors: as prepare_machines().
-Result<void> write_bundles(const Json::Value& goal, const Placement& placement,
+Result<void> write_bundles(const std::optional<api::Goal>& goal, const Placement& placement,
                            const ClusterFolder& folder, Terminal& terminal);
 // Both do nothing unless the plan needs bundles and adds, or removes, nodes.
-Result<void> write_bundles_to_add(const Json::Value& plan, const Placement& placement,
+Result<void> write_bundles_to_add(const api::StagedPlan& plan, const Placement& placement,
                                   const ClusterFolder& folder, Terminal& terminal);
-Result<void> write_bundles_to_remove(const Json::Value& plan, const Placement& placement,
+Result<void> write_bundles_to_remove(const api::StagedPlan& plan, const Placement& placement,
                                      const ClusterFolder& folder, Terminal& terminal);
 
 }  // namespace ballast::cli

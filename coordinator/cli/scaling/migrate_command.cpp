@@ -9,13 +9,15 @@
 #include "common/document/migration.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/operations/staged_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/cli/output/preview_page.hpp"
 #include "coordinator/cli/scaling/host_bundles.hpp"
-#include "coordinator/contract/codec.hpp"
+#include "coordinator/reconcile/irreversible.hpp"
 #include "coordinator/state/cluster_index.hpp"
 #include "coordinator/state/helm_release.hpp"
 
@@ -24,223 +26,152 @@ namespace {
 
 constexpr std::chrono::seconds kMigrationFacts{30};
 
-struct MigrateOptions {
-    std::string goal;  // "kraft", "revert" or "finalize"
-    bool dry_run = false;
-    bool yes = false;
-    bool allow_unavailable = false;
-    Placement placement;
-    std::string reason;
-    Waiting waiting = {};
-};
-
 struct Migration {
-    const MigrateOptions& options;
+    std::string goal;  // "kraft", "revert" or "finalize"
+    const Reader& read;
     const ClusterChoice& choice;
     Terminal& terminal;
     ClusterFolder folder;
     document::Document document;
 
-    Result<Json::Value> request() const;
-    std::string helm_upgrade(const Json::Value& goal) const;
-    Result<Json::Value> comparison() const;
-    void tell_comparison() const;
-    Result<void> tell_steps(bool prints) const;
-    int confirm() const;
-    int run() const;
-    int finish(const Json::Value& plan) const;
+    bool is_finalized() const {
+        return document.controllers.migration == document::kFinalized.name;
+    }
+    std::string helm_upgrade(const api::Goal& members) const;
+    Result<api::MetadataComparison> comparison() const;
+    Result<int> run() const;
+    Result<int> carry_out(const api::KraftMigrationRequest& request,
+                          const api::StagedPlan& plan) const;
+    Result<int> finish(const api::StagedPlan& plan) const;
 };
 
-Result<Json::Value> Migration::request() const {
-    contract::KraftMigration request{.goal = options.goal,
-                                     .allow_unavailable = options.allow_unavailable};
-    // confirm() shows the differences.
-    if (options.goal == "finalize") {
-        if (const auto compared = comparison();
-            compared ? (*compared)["differences"].asUInt64() > 0
-                     : compared.error().kind != ErrorKind::not_found) {
-            request.accept_metadata_changes = true;
-        }
-    }
-    TRY(request.hosts, chosen_hosts(options.placement));
-    return contract::request_body(request, options.reason);
-}
-
 // Empty where the cluster is not in Kubernetes.
-std::string Migration::helm_upgrade(const Json::Value& goal) const {
+std::string Migration::helm_upgrade(const api::Goal& members) const {
     const auto release = read_release(folder).value_or(std::nullopt);
-    const auto role = parse_role(goal["role"].asString());
+    const auto role = parse_role(members.role);
     return release && role
                ? fmt::format(
                      "helm upgrade {} CHART -n {} --reset-then-reuse-values --set {}.replicas={}",
-                     release->name, release->name_space, kRoleSections[*role],
-                     goal["replicas"].asInt())
+                     release->name, release->name_space, kRoleSections[*role], members.replicas)
                : std::string();
 }
 
-Result<void> Migration::tell_steps(bool prints) const {
-    TRY(const auto plans, ask(choice, {.target = "/v1/migration"}));
-    const auto& steps = plans[options.goal]["steps"];
-    terminal.result()["steps"] = steps;
-    if (!prints) {
-        return {};
-    }
-    for (const auto& step : steps) {
-        terminal.write(fmt::format("step: {}\n", step.asString()));
-    }
-    if (steps.empty()) {
-        terminal.write("no migration step remains, so no node has to restart\n");
-    }
-    return {};
-}
-
-Result<Json::Value> Migration::comparison() const {
+Result<api::MetadataComparison> Migration::comparison() const {
     TRY(const auto coordinator, coordinator_of(choice));
-    return ask_coordinator(coordinator, {.target = "/v1/migration/comparison"}, kMigrationFacts);
+    return api::read<api::MetadataComparison>(
+        ask_coordinator(coordinator, {.target = "/v1/migration/comparison"}, kMigrationFacts));
 }
 
-void Migration::tell_comparison() const {
-    const auto words = comparison();
-    terminal.write(
-        (words ? ((*words)["differences"].asUInt64() == 0 ? "" : "warning: ") +
-                     (*words)["summary"].asString()
-               : "warning: cannot compare the metadata with its state before the migration: " +
-                     words.error().message) +
-        "\n");
+std::string comparison_line(const Result<api::MetadataComparison>& compared) {
+    return compared ? (compared->differences == 0 ? "" : "warning: ") + compared->summary + "\n"
+                    : "warning: cannot compare the metadata with its state before the migration: " +
+                          compared.error().message + "\n";
 }
 
-int Migration::confirm() const {
-    if (options.goal != "finalize" || !has_zookeeper(document) ||
-        document.controllers.migration == document::kFinalized.name) {
-        return kExitDone;
+Result<int> Migration::run() const {
+    const bool is_dry_run = read.flag("dry-run");
+    const bool finalizes = goal == "finalize" && has_zookeeper(document) && !is_finalized();
+    auto request = granted(
+        api::KraftMigrationRequest{
+            .goal = goal, .reason = read.text("reason").value_or("ballast migrate " + goal)},
+        {}, read);
+    TRY(request.hosts, chosen_hosts(read_placement(read)));
+    // The preview shows the differences, and the consent to finalize covers them.
+    const auto compared = goal == "finalize" ? comparison() : api::MetadataComparison();
+    if (compared ? compared->differences > 0 : compared.error().kind != ErrorKind::not_found) {
+        request.accept_metadata_changes = true;
     }
-    tell_comparison();
-    if (!options.yes &&
-        !terminal.confirm("This stops ZooKeeper. The migration cannot be reverted afterwards.",
-                          document.name)) {
+    TRY(auto plan, plan_or_continue(api::write(request), read, choice));
+    TRY_VOID(check_placement(read_placement(read), plan));
+    const auto refusal = *plan.refusal->code;
+    if (refusal == "NOT_SAFE") {  // It says more than the operation in the way.
+        plan.blocked_by = std::nullopt;
+    }
+    if (refusal == "KEPT_BY_CHART" && !is_dry_run && !plan.blocked_by.is_set()) {
         return report_error(
             terminal,
-            {ErrorKind::refused, "finalizing was not confirmed, so nothing was changed", {}},
-            "type the cluster name at the prompt, or add --yes");
+            {ErrorKind::refused,
+             "in Kubernetes, the Helm chart adds the pods; upgrade the release, then run "
+             "this command again when the pods are ready",
+             {}},
+            helm_upgrade(plan.goal));
     }
-    return kExitDone;
+    if (check_staged_plan(plan) || refusal == "KEPT_BY_CHART") {
+        TRY(const auto plans, get<api::Migration>(choice, "/v1/migration"));
+        const auto& steps = (goal == "kraft"    ? plans.kraft
+                             : goal == "revert" ? plans.revert
+                                                : plans.finalize)
+                                .steps;
+        terminal.result()["steps"] = text_array(steps);
+        if (refusal == "KEPT_BY_CHART" && is_dry_run) {
+            return report_dry_run(Preview{.steps = steps}, terminal);
+        }
+    }
+    if (refusal == "NOTHING_TO_DO" && !is_dry_run) {
+        TRY_VOID(check_staged_plan(plan));
+        terminal.write("no migration step remains, so no node has to restart\n");
+        return finish(plan);
+    }
+    if (finalizes && !plan.preview.is_set()) {  // An operation that is continued asks again.
+        add_effects(plan.preview.edit(), guard::irreversible_effects(coordinator::kStopsZooKeeper));
+    }
+    terminal.write(finalizes && !compared ? comparison_line(compared) : "");
+    return run_plan(plan, document.name, read, terminal, [&](const Accepted& accepted) {
+        return carry_out(granted(request, accepted, read), plan);
+    });
 }
 
-int Migration::run() const {
-    const auto asked = request();
-    const auto plan =
-        asked ? plan_or_continue(*asked, choice, options.dry_run) : std::unexpected(asked.error());
-    const auto placed =
-        plan ? check_placement(options.placement, *plan) : std::unexpected(plan.error());
-    if (!placed) {
-        return report_error(terminal, placed.error());
+Result<int> Migration::carry_out(const api::KraftMigrationRequest& request,
+                                 const api::StagedPlan& plan) const {
+    const auto waiting = read_waiting(read).followed_by(needs_bundles(plan) ? kRunAgain : "");
+    TRY_VOID(needs_bundles(plan) ? check_waits(waiting, kWritesBundles) : Result<void>());
+    if (!is_migrating(document)) {
+        TRY_VOID(write_bundles_to_add(plan, read_placement(read), folder, terminal));
     }
-    // A refusal of the migration itself says more than the operation in the way.
-    const auto& refusal = (*plan)["refusal"];
-    const bool is_unsafe = refusal["code"] == "NOT_SAFE";
-    const auto may_start = is_unsafe ? fail(ErrorKind::refused, refusal["message"].asString())
-                                     : check_staged_plan(*plan);
-    const auto code = may_start ? "" : may_start.error().code;
-    const bool needs_pods = code == "KEPT_BY_CHART";
-    if (!may_start && code != "NOTHING_TO_DO" && !(needs_pods && options.dry_run)) {
-        if (options.dry_run && plan->isMember("preview")) {
-            return report_staged_dry_run(plan, terminal);
-        }
-        return needs_pods
-                   ? report_error(terminal,
-                                  {ErrorKind::refused,
-                                   "in Kubernetes, the Helm chart adds the pods; upgrade the "
-                                   "release, then run this command again when the pods are "
-                                   "ready",
-                                   {}},
-                                  helm_upgrade((*plan)["goal"]))
-                   : report_not_begun(may_start.error(), terminal);
-    }
-    // The preview has the steps too.
-    const bool shows_preview = options.dry_run && !needs_pods && plan->isMember("preview");
-    if (const auto told = tell_steps(!shows_preview); !told) {
-        return report_error(terminal, told.error());
-    }
-    if (shows_preview) {
-        return report_staged_dry_run(plan, terminal);
-    }
-    if (options.dry_run || !may_start) {
-        return options.dry_run ? kExitDone : finish(*plan);
-    }
-    if (const auto waits = check_waits(options.waiting, kWritesBundles);
-        !waits && needs_bundles(*plan)) {
-        return report_error(terminal, waits.error());
-    }
-    if (const int confirmed = confirm(); confirmed != kExitDone) {
-        return confirmed;
-    }
-    if (const auto written = is_migrating(document)
-                                 ? Result<void>()
-                                 : write_bundles_to_add(*plan, options.placement, folder, terminal);
-        !written) {
-        return report_error(terminal, written.error());
-    }
-    const int ended = run_operation(
-        {.request = with_irreversible_accepted(*asked, *plan),
-         .waiting = options.waiting.followed_by(needs_bundles(*plan) ? kRunAgain : "")},
-        choice, terminal);
-    if (ended == kExitDone && !options.waiting.waits()) {
+    const int ended =
+        run_operation({.request = api::write(request), .waiting = waiting}, choice, terminal);
+    if (ended == kExitDone && !waiting.waits()) {
         terminal.write("when it has finished, run this command again to see what remains to do\n");
         return ended;
     }
-    return ended == kExitDone ? finish(*plan) : ended;
+    return ended == kExitDone ? finish(plan) : ended;
 }
 
-int Migration::finish(const Json::Value& plan) const {
-    if (options.goal == "kraft" && document.controllers.migration != document::kFinalized.name) {
+Result<int> Migration::finish(const api::StagedPlan& plan) const {
+    if (goal == "kraft" && !is_finalized()) {
         if (needs_bundles(plan)) {
             terminal.write(
                 "from now on, use these host bundles to reinstall a host with an empty disk:\n");
-            if (const auto written = write_bundles({}, options.placement, folder, terminal);
-                !written) {
-                return report_error(terminal, written.error());
-            }
+            TRY_VOID(write_bundles({}, read_placement(read), folder, terminal));
         }
-        tell_comparison();
         terminal.write(
+            comparison_line(comparison()) +
             "ZooKeeper still receives every metadata change. You can revert the migration until "
             "you run:\n  ballast migrate finalize\n");
         return kExitDone;
     }
-    terminal.write(options.goal == "revert"
+    terminal.write(goal == "revert"
                        ? "the cluster keeps its metadata in ZooKeeper\n"
                        : "the cluster runs in KRaft mode and no longer needs ZooKeeper\n");
-    const auto& goal = plan["goal"];
-    if (const auto helm = helm_upgrade(goal); !helm.empty() && !goal["leaving"].empty()) {
+    if (const auto helm = helm_upgrade(plan.goal); !helm.empty() && !plan.goal.leaving.empty()) {
         terminal.write(fmt::format("the {} pods are no longer needed; to remove them, run: {}\n",
-                                   goal["role"].asString(), helm));
+                                   plan.goal.role, helm));
     }
-    const auto written = write_bundles_to_remove(plan, options.placement, folder, terminal);
-    return written ? kExitDone : report_error(terminal, written.error());
+    TRY_VOID(write_bundles_to_remove(plan, read_placement(read), folder, terminal));
+    return kExitDone;
 }
 
-int run_migrate(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_migrate(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const std::string goal(read.path().substr(read.path().find(' ') + 1));
-    const MigrateOptions options{.goal = goal,
-                                 .dry_run = read.flag("dry-run"),
-                                 .yes = goal == "finalize" && read.flag("yes"),
-                                 .allow_unavailable = read.flag("allow-unavailable"),
-                                 .placement = read_placement(read),
-                                 .reason = read.text("reason").value_or("ballast migrate " + goal),
-                                 .waiting = read_waiting(read)};
-    start_operation_result(options.dry_run, terminal);
-    terminal.result()["goal"] = options.goal;
-    terminal.result()["steps"] = Json::arrayValue;
-    const auto folder = find_cluster(choice.name, choice.dir);
-    const auto document = folder ? document_in_force(choice) : std::unexpected(folder.error());
-    if (!document) {
-        return report_error(terminal, document.error());
-    }
-    if (options.goal == "kraft" && !has_zookeeper(*document)) {
+    start_operation_result(read.flag("dry-run"), terminal);
+    add_to_result(json_object({{"goal", goal}, {"steps", Json::arrayValue}}), terminal);
+    TRY(const auto folder, find_cluster(choice.name, choice.dir));
+    TRY(const auto document, document_in_force(choice));
+    if (goal == "kraft" && !has_zookeeper(document)) {
         terminal.write("the cluster already runs in KRaft mode; there is nothing to migrate\n");
         return kExitDone;
     }
-    return Migration{options, choice, terminal, *folder, *document}.run();
+    return Migration{goal, read, choice, terminal, folder, document}.run();
 }
 
 const std::vector<ExitCodeSpec> kMigrateCodes{
@@ -264,7 +195,7 @@ std::vector<OptionSpec> migrate_options() {
 
 CommandSpec migrate_kraft_spec() {
     return {.path = "migrate kraft",
-            .run = run_migrate,
+            .run = reporting<run_migrate>,
             .summary = "Migrate a running cluster from ZooKeeper to KRaft",
             .text =
                 "The migration requires Kafka 3.9, and the cluster keeps serving clients. Three "
@@ -283,7 +214,7 @@ CommandSpec migrate_kraft_spec() {
 
 CommandSpec migrate_revert_spec() {
     return {.path = "migrate revert",
-            .run = run_migrate,
+            .run = reporting<run_migrate>,
             .summary = "Revert a KRaft migration to ZooKeeper",
             .text =
                 "Returns the cluster to ZooKeeper from any step of `ballast migrate kraft`, and "
@@ -298,7 +229,7 @@ CommandSpec migrate_revert_spec() {
 CommandSpec migrate_finalize_spec() {
     return {
         .path = "migrate finalize",
-        .run = run_migrate,
+        .run = reporting<run_migrate>,
         .summary = "Finalize a KRaft migration; this cannot be undone",
         .text =
             "All brokers must have switched to the controllers, and ZooKeeper must have caught up "

@@ -1,6 +1,6 @@
 #include "coordinator/cli/scaling/scale_command.hpp"
 #include "common/document/members.hpp"
-#include "coordinator/cli/config/confirm_change.hpp"
+#include "coordinator/cli/operations/run_change.hpp"
 #include "coordinator/cli/operations/run_operation.hpp"
 
 #include <fmt/format.h>
@@ -9,9 +9,11 @@
 
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
+#include "common/cluster/role_keys.hpp"
 #include "coordinator/cli/client/coordinator_absence.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/operations/operation_exit_codes.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/operations/staged_operation.hpp"
@@ -21,7 +23,6 @@
 #include "coordinator/cli/scaling/scale_defaults.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
 #include "coordinator/cli/up/up.hpp"
-#include "coordinator/contract/codec.hpp"
 #include "coordinator/operations/journal/incomplete.hpp"
 #include "coordinator/state/cluster_index.hpp"
 #include "coordinator/state/helm_release.hpp"
@@ -29,206 +30,71 @@
 namespace ballast::cli {
 namespace {
 
-Result<Json::Value> scale_request(const ScaleOptions& options) {
-    contract::Scale request{.role = options.role == "controllers" ? "controller" : options.role,
-                            .replicas = options.count,
-                            .remove = options.remove,
-                            .purge = options.purge,
-                            .rebalance = options.rebalance};
-    if (options.allow_unavailable) {
-        request.allow_unavailable = true;
-    }
-    TRY(request.throttle, parse_throttle(options.throttle));
-    TRY(request.hosts, chosen_hosts(options.placement));
-    auto reason = fmt::format("scale {} {}", options.role, options.count);
+Result<api::ScaleRequest> scale_request(const Reader& read) {
+    const auto& section = read.all_arguments().front();
+    api::ScaleRequest request{.role = section == "controllers" ? "controller" : section,
+                              .replicas = parse_integer(read.all_arguments().back()).value_or(0),
+                              .remove = read.texts("remove"),
+                              .purge = read.flag("purge"),
+                              .rebalance = !read.flag("no-rebalance")};
+    TRY(request.throttle, parse_throttle(read.text("throttle").value_or("auto")));
+    TRY(request.hosts, chosen_hosts(read_placement(read)));
+    auto reason = fmt::format("scale {} {}", section, request.replicas);
     constexpr std::size_t kMostNamed = 10;
-    if (!options.remove.empty() && options.remove.size() <= kMostNamed) {
-        reason += " without " + join(options.remove, ", ");
+    if (!request.remove->empty() && request.remove->size() <= kMostNamed) {
+        reason += " without " + join(*request.remove, ", ");
     }
-    reason += options.purge ? " --purge" : "";
-    reason += options.rebalance ? "" : " --no-rebalance";
-    return contract::request_body(request, options.reason.empty() ? reason : options.reason);
+    reason += *request.purge ? " --purge" : "";
+    reason += *request.rebalance ? "" : " --no-rebalance";
+    request.reason = read.text("reason").value_or(reason);
+    return granted(std::move(request), {}, read);
 }
 
-std::vector<std::string> nodes_of_goal(const Json::Value& plan, const char* member) {
-    return JsonView(plan["goal"]).strings(member).value_or(std::vector<std::string>{});
-}
-
-bool has_stage(const Json::Value& plan, const char* name) {
-    const auto& stages = plan["stages"];
-    return std::any_of(stages.begin(), stages.end(),
-                       [&](const Json::Value& stage) { return stage["name"] == name; });
-}
-
-void describe_scale(const ScaleOptions& options, const Json::Value& plan,
-                    const contract::Scale::Details& details, Terminal& terminal) {
-    const auto& goal = plan["goal"];
-    auto& result = terminal.result();
-    result["role"] = options.role;
-    result["replicas_before"] = goal["replicas"] == 0 ? options.count : goal["replicas_before"];
-    result["replicas"] = options.count;
-    result["joining"] = goal["joining"];
-    result["leaving"] = goal["leaving"];
-    add_to_result(contract::Codec<contract::Scale>::write_details(details), terminal);
-}
-
-// The JSON result of a scale-in also has the members of its reassignment.
-Result<int> report_scale_plan(const ScaleOptions& options, const Json::Value& plan,
-                              const ClusterChoice& choice, Terminal& terminal) {
-    const auto leaving = nodes_of_goal(plan, "leaving");
-    if (is_structured(terminal.format()) && options.role == "kafka" && !leaving.empty() &&
-        plan["refusal"].isNull()) {
-        TRY(const auto moves, ask_for_plan(json_object({{"leave", text_array(leaving)}}), choice));
-        add_to_result(moves, terminal);
-    }
-    return report_staged_dry_run(plan, terminal);
-}
-
-bool is_rebalancing(const Json::Value& operation) {
-    const auto& stages = operation["stages"];
-    return std::any_of(stages.begin(), stages.end(), [](const Json::Value& stage) {
-        return stage["name"] == "rebalance" && stage["operation"] != "";
+bool is_rebalancing(const api::Operation& operation) {
+    return std::ranges::any_of(*operation.stages, [](const api::Stage& stage) {
+        return stage.name == "rebalance" && !stage.operation.empty();
     });
 }
 
-Result<void> confirm_scale(const ScaleOptions& options, const Json::Value& request,
-                           const Json::Value& plan, const ClusterChoice& choice,
-                           Terminal& terminal) {
-    if (needs_bundles(plan)) {
-        TRY_VOID(check_waits(options.waiting.by_default(), kWritesBundles));
-    }
-    // A no would not stop an operation that has begun.
-    if (!unfinished_operation(request, choice).isNull()) {
-        return {};
-    }
-    if (const auto leaving = nodes_of_goal(plan, "leaving"); options.purge && !leaving.empty()) {
-        return confirm_irreversible(
-            fmt::format("This permanently deletes the data of {}.", join(leaving, ", ")),
-            options.yes, terminal);
-    }
-    if (plan["goal"]["role"] != "controller") {
-        return {};
-    }
-    TRY(const auto present, document_in_force(choice));
-    return is_combined(present)
-               ? confirm_irreversible("The cluster cannot return to combined mode afterwards.",
-                                      options.yes, terminal)
-               : Result<void>();
-}
-
-Result<int> carry_out_scale(const ScaleOptions& options, const Json::Value& request,
-                            const Json::Value& plan, const ClusterFolder& folder,
-                            Terminal& terminal) {
-    const ClusterChoice choice{.dir = folder.root};
-    TRY_VOID(confirm_scale(options, request, plan, choice, terminal));
-    TRY_VOID(write_bundles_to_add(plan, options.placement, folder, terminal));
-    const bool ends_with_bundles = needs_bundles(plan) && !plan["goal"]["leaving"].empty();
-    const auto waiting =
-        options.waiting.by_default().followed_by(ends_with_bundles ? kRunAgain : "");
-    const int code = run_operation({.request = with_irreversible_accepted(request, plan),
-                                    .waiting = waiting,
-                                    .is_enough = waiting.choice ? IsEnough() : is_rebalancing},
-                                   choice, terminal);
-    if ((code != kExitDone && terminal.failure().code != coordinator::kIncomplete) ||
-        !waiting.waits()) {
-        return code;
-    }
-    TRY_VOID(write_bundles_to_remove(plan, options.placement, folder, terminal));
-    const auto operation = terminal.result()["operation"];
-    if (has_stage(operation, "defaults") && !ends_with_bundles) {
-        print_defaults_advice(choice, terminal);
-    }
-    if (is_moving(operation)) {
-        terminal.write(terminal.suggested(
-            fmt::format("the replicas move in the background\nnext: ballast operations watch {}\n",
-                        operation["id"].asString())));
-    } else if (options.role == "zookeeper") {
-        terminal.write(fmt::format("{} ZooKeeper servers form the ensemble\n", options.count));
-    } else if (options.role == "kafka" && !options.rebalance && !plan["goal"]["joining"].empty()) {
-        terminal.write(
-            "the new brokers have no replicas yet; to move some to them, run `ballast "
-            "rebalance`\n");
-    }
-    return code;
-}
-
-Result<Json::Value> plan_scale(const ScaleOptions& options, const Json::Value& request,
-                               const ClusterChoice& choice) {
-    TRY(auto plan, plan_or_continue(request, choice, options.dry_run));
-    TRY_VOID(check_placement(options.placement, plan));
-    return plan;
-}
-
-Result<int> scale_cluster(const ScaleOptions& options, const ClusterChoice& choice,
-                          Terminal& terminal) {
-    TRY(const auto request, scale_request(options));
+Result<int> run_scale(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const bool is_dry_run = read.flag("dry-run");
+    terminal.collect_result();
+    start_operation_result(is_dry_run, terminal);
+    TRY(const auto request, scale_request(read));
     TRY(const auto folder, find_cluster(choice.name, choice.dir));
-    auto plan = plan_scale(options, request, choice);
-    if (!plan && plan.error().kind == ErrorKind::unreachable && !options.dry_run &&
-        !runs_elsewhere(folder) && coordinator_absence(folder)) {
+    if (!is_dry_run && !runs_elsewhere(folder) && !is_attached(folder) &&
+        coordinator_absence(folder)) {
         terminal.write("the coordinator is not running, so the cluster is started first\n");
         if (const int code = run_up({.dir = folder.root}, terminal); code != kExitDone) {
             return code;
         }
-        plan = plan_scale(options, request, choice);
     }
-    TRY(const auto details, contract::details_of<contract::Scale>(plan));
-    const auto may_start = check_staged_plan(*plan);
-    const bool is_refused = !may_start && may_start.error().code != "NOTHING_TO_DO";
-    if (!is_refused) {
-        describe_scale(options, *plan, details, terminal);
+    TRY(const auto plan, plan_or_continue(api::write(request), read, choice));
+    TRY_VOID(check_placement(read_placement(read), plan));
+    if (check_staged_plan(plan)) {
+        describe_scale(plan, parse_role(request.role).value_or(Role::kafka), request.replicas,
+                       terminal);
     }
-    if (options.dry_run) {
-        return report_scale_plan(options, *plan, choice, terminal);
+    // The JSON result of a scale-in also has the members of its reassignment.
+    if (is_dry_run && is_structured(terminal.format()) && request.role == "kafka" &&
+        !plan.goal.leaving.empty() && !plan.refusal.is_set()) {
+        TRY(const auto moves, ask_for_plan({.leave = plan.goal.leaving}, choice));
+        add_to_result(api::write(moves), terminal);
     }
-    if (is_refused) {
-        return report_not_begun(may_start.error(), terminal);
-    }
-    print_each_warning(terminal, terminal.result()["warnings"]);
-    if (!may_start) {
-        terminal.write(terminal.suggested(may_start.error().message + "\n"));
-        return kExitDone;
-    }
-    return carry_out_scale(options, request, *plan, folder, terminal);
-}
-
-}  // namespace
-
-int run_scale(const ScaleOptions& options, const ClusterChoice& choice, Terminal& terminal) {
-    terminal.collect_result();
-    start_operation_result(options.dry_run, terminal);
-    const auto scaled = scale_cluster(options, choice, terminal);
-    const int code = scaled ? *scaled : report_error(terminal, scaled.error());
-    if (is_structured(options.output)) {
-        flatten_operation_result(terminal);
-    }
+    const auto code = run_plan(plan, "yes", read, terminal, [&](const Accepted& accepted) {
+        return carry_out_scale(plan, read_placement(read),
+                               {.request = api::write(granted(request, accepted, read)),
+                                .waiting = read_waiting(read)},
+                               choice, terminal);
+    });
+    flatten_operation_result(terminal);
     return code;
-}
-
-namespace {
-
-int run_scale_command(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const ScaleOptions options{
-        .role = read.all_arguments().front(),
-        .count = static_cast<int>(parse_integer(read.all_arguments().back()).value_or(0)),
-        .throttle = read.text("throttle").value_or("auto"),
-        .remove = read.texts("remove"),
-        .purge = read.flag("purge"),
-        .rebalance = !read.flag("no-rebalance"),
-        .allow_unavailable = read.flag("allow-unavailable"),
-        .placement = read_placement(read),
-        .dry_run = read.flag("dry-run"),
-        .reason = read.text("reason").value_or(""),
-        .yes = read.flag("yes"),
-        .output = read.output(),
-        .waiting = read_waiting(read)};
-    return run_scale(options, choice, terminal);
 }
 
 CommandSpec scale_spec() {
     return {
         .path = "scale",
-        .run = run_scale_command,
+        .run = reporting<run_scale>,
         .summary = "Add or remove brokers and other nodes",
         .text =
             "Changes the number of nodes while the cluster keeps serving clients. Scaling out "
@@ -290,6 +156,56 @@ CommandSpec scale_spec() {
 }
 
 }  // namespace
+
+void describe_scale(const api::StagedPlan& plan, Role role, std::int64_t count,
+                    Terminal& terminal) {
+    const auto& goal = plan.goal;
+    add_to_result(
+        json_object({{"role", std::string(kRoleSections[role])},
+                     {"replicas_before", goal.replicas == 0 ? count : goal.replicas_before},
+                     {"replicas", count},
+                     {"joining", text_array(goal.joining)},
+                     {"leaving", text_array(goal.leaving)}}),
+        terminal);
+    add_to_result(api::write(api::PlanDetails{.warnings = *plan.details.warnings,
+                                              .racks = *plan.details.racks}),
+                  terminal);
+}
+
+Result<int> carry_out_scale(const api::StagedPlan& plan, const Placement& placement,
+                            OperationRun run, const ClusterChoice& choice, Terminal& terminal) {
+    const auto& goal = plan.goal;
+    TRY(const auto folder, find_cluster(choice.name, choice.dir));
+    const bool ends_with_bundles = needs_bundles(plan) && !goal.leaving.empty();
+    run.waiting = run.waiting.by_default().followed_by(ends_with_bundles ? kRunAgain : "");
+    run.is_enough = run.waiting.choice ? IsEnough() : is_rebalancing;
+    TRY_VOID(needs_bundles(plan) ? check_waits(run.waiting, kWritesBundles) : Result<void>());
+    TRY_VOID(write_bundles_to_add(plan, placement, folder, terminal));
+    const int code = run_operation(run, choice, terminal);
+    if ((code != kExitDone && terminal.failure().code != coordinator::kIncomplete) ||
+        !run.waiting.waits()) {
+        return code;
+    }
+    TRY_VOID(write_bundles_to_remove(plan, placement, folder, terminal));
+    const auto operation = last_operation(terminal);
+    if (std::ranges::count(*operation.stages, "defaults", &api::Stage::name) > 0 &&
+        !ends_with_bundles) {
+        print_defaults_advice(choice, terminal);
+    }
+    if (is_moving(operation.state)) {
+        terminal.write(terminal.suggested(
+            fmt::format("the replicas move in the background\nnext: ballast operations watch {}\n",
+                        operation.id)));
+    } else if (goal.role == "zookeeper") {
+        terminal.write(fmt::format("{} ZooKeeper servers form the ensemble\n", goal.replicas));
+    } else if (goal.role == "kafka" && !goal.rebalance.optional().value_or(true) &&
+               !goal.joining.empty()) {
+        terminal.write(
+            "the new brokers have no replicas yet; to move some to them, run `ballast "
+            "rebalance`\n");
+    }
+    return code;
+}
 
 std::vector<CommandSpec> scale_rows() {
     return {scale_spec()};

@@ -10,12 +10,12 @@
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/reporting.hpp"
+#include "coordinator/cli/operations/run_change.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/preview_page.hpp"
 #include "coordinator/cli/output/table.hpp"
-#include "coordinator/cli/security/acl_consent.hpp"
 #include "coordinator/cli/security/acl_watch.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
 #include "coordinator/guard/acl_words.hpp"
@@ -33,18 +33,7 @@ Result<std::vector<Acl>> read_acls(const ClusterChoice& choice) {
 }
 
 Json::Value acl_list_answer(const std::vector<Acl>& acls) {
-    Json::Value list(Json::arrayValue);
-    for (const auto& acl : acls) {
-        list.append(
-            json_object({{"principal", acl.principal},
-                         {"permission", std::string(acl_word(AclPart::permission, acl.permission))},
-                         {"operation", std::string(acl_word(AclPart::operation, acl.operation))},
-                         {"resource", std::string(acl_word(AclPart::resource, acl.resource))},
-                         {"name", acl.name},
-                         {"pattern", std::string(acl_word(AclPart::pattern, acl.pattern))},
-                         {"host", acl.host}}));
-    }
-    return json_object({{"acls", std::move(list)}});
+    return api::write(api::Acls{acl_messages(acls)});
 }
 
 // One row for all that somebody may do with a thing.
@@ -83,7 +72,8 @@ void print_acls(const std::vector<Acl>& acls, OutputFormat format, Terminal& ter
 }
 
 Result<int> run_acl_missing(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    if (read.flag("allow") && !read.flag("yes") && !terminal.can_ask()) {  // before the long wait
+    if (read.flag("allow") && !read.flag("yes") && !read_consent(read).lockout &&
+        !terminal.can_ask()) {  // before the long wait
         return report_error(
             terminal, {ErrorKind::refused,
                        "nothing was observed or changed: the ACLs that --allow creates lock "
@@ -113,8 +103,8 @@ Result<int> run_acl_missing(const Reader& read, const ClusterChoice& choice, Ter
     }
     const bool creates = read.flag("allow") && !creatable.empty();
     if (creates) {
-        const AclRequest request{"acls", creatable, {.yes = read.flag("yes")}};
-        TRY_VOID(make_acl_change(choice, request, terminal));
+        TRY_VOID(change_object<api::CreatedAcls>("acls", api::Acls{acl_messages(creatable)}, "yes",
+                                                 read, choice, terminal));
         terminal.write_error(fmt::format("created {} of the {} ACLs listed above\n",
                                          creatable.size(), missing.size()));
     }
@@ -150,39 +140,28 @@ Result<std::vector<Acl>> given_acls(const Reader& read) {
 }
 
 // `verb` is the member of the response that lists the changed ACLs.
-Result<int> change_acls(const char* path, const char* verb, const Reader& read,
-                        const ClusterChoice& choice, Terminal& terminal) {
+template <class Answer>
+Result<int> change_acls(const char* path, const char* verb, std::vector<api::Acl> Answer::* changed,
+                        const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     TRY(auto acls, given_acls(read));
-    const bool is_dry_run = read.flag("dry-run");
-    const AclRequest request{path, acls, read_confirm_flags(read)};
     TRY(const auto answer,
-        is_dry_run ? plan_acl_change(choice, request) : make_acl_change(choice, request, terminal));
-    const auto& changed = answer[verb];
-    terminal.result()[verb] = changed;
-    terminal.result()["dry_run"] = is_dry_run;
-    terminal.result()["effects"] = answer.get("effects", Json::arrayValue);
-    if (is_dry_run) {
-        auto preview = preview_from_json(answer["preview"]);
-        if (request.confirmed.allow_less_security) {
-            drop_lifted_refusals(preview, "accept_less_security");
-        }
-        return report_dry_run(preview, terminal);
-    }
-    print_each_warning(terminal, answer["warnings"]);
+        change_object<Answer>(path, api::Acls{acl_messages(acls)}, "yes", read, choice, terminal));
+    report_change(api::write(answer), {verb, "effects"}, "", read, terminal);
     // The lines follow the order of the arguments, with the host as Kafka spells it.
-    for (auto& acl : acls) {
-        acl.host = changed[0]["host"].asString();
+    for (auto& acl : read.flag("dry-run") || (answer.*changed).empty() ? std::span<Acl>() : acls) {
+        acl.host = *(answer.*changed).front().host;
         terminal.write(fmt::format("{} ACL: {}\n", verb, printable(describe_acl(acl))));
     }
     return kExitDone;
 }
 
 Result<int> run_acl_create(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    return change_acls("acls", "created", read, choice, terminal);
+    return change_acls("acls", "created", &api::CreatedAcls::created, read, choice, terminal);
 }
 
 Result<int> run_acl_remove(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    return change_acls("acls/remove", "removed", read, choice, terminal);
+    return change_acls("acls/remove", "removed", &api::RemovedAcls::removed, read, choice,
+                       terminal);
 }
 
 Result<int> run_acl_list(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
@@ -231,9 +210,6 @@ std::vector<OptionSpec> with_acl_options(std::vector<OptionSpec> more) {
                        .value = value(ValueKind::text, "ADDRESS"),
                        .help = "IP address of the client (default: any)"});
     options.insert(options.end(), more.begin(), more.end());
-    options.push_back({.name = "allow-less-security",
-                       .value = flag(),
-                       .help = "Allow the change to open a resource to everyone"});
     options.push_back(dry_run());
     options.push_back(result_output());
     return options;
@@ -282,6 +258,7 @@ CommandSpec acl_missing_spec() {
                     {.name = "allow", .value = flag(), .help = "Create the missing ACLs"},
                     output({"table", "json", "yaml"})},
         .confirms = kAcceptsLockout,
+        .risks = {Risk::lockout},
         .examples = {{"ballast acl missing --for 10m", "Observe the clients for 10 minutes"}},
         .exit_codes = {
             {0, "no ACLs are missing, or --allow created them"},
@@ -313,6 +290,7 @@ CommandSpec acl_change_spec(std::string_view path, Handler run, std::string_view
                        .many = true}},
         .options = with_acl_options(std::move(more)),
         .confirms = kAcceptsLockout,
+        .risks = {Risk::less_security, Risk::lockout},
         .examples = {example},
         .exit_codes = {
             {0, "the ACLs were created"},

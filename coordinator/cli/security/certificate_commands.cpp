@@ -14,17 +14,16 @@
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/client/coordinator_absence.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
-#include "coordinator/cli/config/confirm_change.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
+#include "coordinator/cli/operations/run_change.hpp"
 #include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/operations/staged_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
 #include "coordinator/cli/security/certificate_refresh.hpp"
-#include "coordinator/contract/codec.hpp"
 #include "coordinator/host/client/interrupt_wait.hpp"
 #include "coordinator/platform/hosts/host_nodes.hpp"
 #include "coordinator/reconcile/irreversible.hpp"
@@ -155,7 +154,10 @@ class RotateCommand {
   private:
     int rotate() {
         if (read_.flag("dry-run")) {
-            return report_staged_dry_run(plan_staged(rotation_request(), choice_), terminal_);
+            const auto plan = plan_staged(rotation_request(), choice_);
+            const auto code =
+                plan ? run_plan(*plan, "yes", read_, terminal_, {}) : std::unexpected(plan.error());
+            return code ? *code : report_refused(code.error(), terminal_);
         }
         const bool is_local = site_of(folder_).deployment == Deployment::local;
         const auto absence = coordinator_absence(folder_);
@@ -163,11 +165,11 @@ class RotateCommand {
             return through_coordinator();
         }
         if (!is_local) {
-            return report_not_begun(*absence, terminal_);
+            return report_refused(*absence, terminal_);
         }
         choice_.on_acting_directly(*absence);
         const auto code = directly();
-        return code ? *code : report_not_begun(code.error(), terminal_);
+        return code ? *code : report_refused(code.error(), terminal_);
     }
 
     const Reader& read_;
@@ -239,9 +241,10 @@ class RotateCommand {
 
     // The command takes whichever step is next, so a mere repetition could remove the old CA.
     Result<void> confirm_step() const {
-        return step_ == AuthorityStep::forget ? confirm_irreversible(coordinator::kForgetsAuthority,
-                                                                     read_.flag("yes"), terminal_)
-                                              : Result<void>();
+        return confirm_effects(guard::irreversible_effects(step_ == AuthorityStep::forget
+                                                               ? coordinator::kForgetsAuthority
+                                                               : ""),
+                               read_consent(read_), "yes", terminal_);
     }
 
     // `ballast up` completes a rotation that is interrupted here.
@@ -284,33 +287,31 @@ class RotateCommand {
                                "certificates refresh` does too"));
     }
 
-    Json::Value rotation_request(std::optional<std::string> step = {}) const {
-        const bool allow_unavailable = read_.flag("allow-unavailable");
+    // The request for a step is made only after confirm_step().
+    Json::Value rotation_request(const std::string& step = {}) const {
         const auto reason = read_.text("reason");
+        api::RotateCaRequest of_ca{.step = api::if_any(step), .reason = reason};
+        if (step_ == AuthorityStep::forget) {
+            of_ca.accept_irreversible = true;
+        }
         return read_.flag("ca")
-                   ? contract::request_body(contract::RotateCa{std::move(step), allow_unavailable},
-                                            reason)
-                   : contract::request_body(
-                         contract::RotateCertificates{read_.texts("node"), allow_unavailable},
-                         reason);
+                   ? api::write(granted(of_ca, {}, read_))
+                   : api::write(granted(api::RotateCertificatesRequest{.nodes = read_.texts("node"),
+                                                                       .reason = reason},
+                                        {}, read_));
     }
 
-    Result<Json::Value> start_operation(const Coordinator& server) {
-        auto request = rotation_request();
+    Result<api::Operation> start_operation(const Coordinator& server) {
         if (read_.flag("ca")) {
             TRY_VOID(check_waits(
                 waiting_.by_default(),
                 "each step of a CA rotation ends with work for this host and for the clients"));
         }
-        TRY(const auto plan, plan_staged(request, choice_));
+        TRY(const auto plan, plan_staged(rotation_request(), choice_));
         TRY_VOID(check_staged_plan(plan));
-        step_ = parse_authority_step(plan["goal"]["step"].asString());
-        if (step_) {
-            request = rotation_request(plan["goal"]["step"].asString());
-        }
+        step_ = parse_authority_step(plan.goal.step);
         if (step_ == AuthorityStep::trust &&
-            ask_coordinator(server, {.target = "/v1/health"}).value_or(Json::Value())["verdict"] !=
-                "OK") {
+            get<api::Health>(choice_, "/v1/health").value_or(api::Health()).verdict != "OK") {
             print_warning(terminal_,
                           "the cluster is not healthy, and later steps of a CA rotation can need "
                           "every node; see `ballast health`");
@@ -318,14 +319,13 @@ class RotateCommand {
         TRY_VOID(confirm_step());
         // The previous step may have ended without this workstation.
         TRY_VOID(follow_authority());
-        return begin_operation(server, with_irreversible_accepted(request, plan), terminal_);
+        return begin_operation(server, rotation_request(step_ ? plan.goal.step : ""), terminal_);
     }
 
-    static std::optional<int> issued_by(const Json::Value& operation) {
-        for (const auto& stage : operation["stages"]) {
-            if (stage["name"].asString() == coordinator::kIssueCertificatesStage &&
-                !stage["items"].empty()) {
-                return static_cast<int>(parse_integer(stage["items"][0].asString()).value_or(0));
+    static std::optional<int> issued_by(const api::Operation& operation) {
+        for (const auto& stage : *operation.stages) {
+            if (stage.name == coordinator::kIssueCertificatesStage && !stage.items.empty()) {
+                return static_cast<int>(parse_integer(stage.items.front()).value_or(0));
             }
         }
         return std::nullopt;
@@ -333,9 +333,9 @@ class RotateCommand {
 
     // It also follows the operation without --wait, because the next command would be refused.
     int through_coordinator() {
-        const auto follow = [this](const Coordinator& server, const Json::Value& started) {
+        const auto follow = [this](const Coordinator& server, const api::Operation& started) {
             const auto code = follow_rotation(server, started);
-            return code ? *code : report_not_begun(code.error(), terminal_);
+            return code ? *code : report_refused(code.error(), terminal_);
         };
         return run_operation(
             {.waiting = waiting_.by_default(),
@@ -344,28 +344,29 @@ class RotateCommand {
             choice_, terminal_);
     }
 
-    Result<int> follow_rotation(const Coordinator& server, const Json::Value& started) {
+    Result<int> follow_rotation(const Coordinator& server, const api::Operation& started) {
         constexpr std::chrono::seconds kUsuallyEnds{30};
-        const auto id = started["id"].asString();
+        const auto& id = started.id;
         const Deadline deadline{.timeout = waiting_.waits() ? limit() : kUsuallyEnds};
         const auto end = watch_operation(
-            server, id, terminal_, [](const Json::Value&) {}, {},
-            [&](const Json::Value&) { return deadline.has_expired(); });
+            server, id, terminal_, [](const api::Operation&) {}, {},
+            [&](const api::Operation&) { return deadline.has_expired(); });
         if (!end) {
             return end.error();
         }
-        const bool is_done = (*end)["state"] == "DONE";
-        if (!is_done && !is_moving(*end)) {
-            report_error(terminal_,
-                         {ErrorKind::refused,
-                          fmt::format("{} is {}: {}", id, to_lower((*end)["state"].asString()),
-                                      (*end)["message"].asString()),
-                          (*end)["code"].asString()},
-                         "ballast operations explain " + id);
+        const bool is_done = end->state == "DONE";
+        if (!is_done && !is_moving(end->state)) {
+            report_error(
+                terminal_,
+                {ErrorKind::refused,
+                 fmt::format("{} is {}: {}", id, to_lower(end->state), end->message), end->code},
+                "ballast operations explain " + id);
             return kExitNo;
         }
-        for (const auto& item : (*end)["stages"][0]["items"]) {  // Each is "NODE KEY PORT...".
-            if (const auto text = item.asString(); split(text, ' ').size() == 2) {
+        for (const auto& text : end->stages->empty()
+                                    ? api::Names()
+                                    : end->stages->front().items) {  // Each is "NODE KEY PORT...".
+            if (split(text, ' ').size() == 2) {
                 left_out_.push_back(text.substr(0, text.find(' ')));
             }
         }

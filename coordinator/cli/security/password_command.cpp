@@ -4,43 +4,27 @@
 #include <fmt/format.h>
 #include <json/value.h>
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/operations/staged_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
-#include "coordinator/contract/codec.hpp"
 
 namespace ballast::cli {
-namespace {
 
-int run_secrets_rotate(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    PasswordRotation rotation{.allow_unavailable = read.flag("allow-unavailable"),
-                              .waiting = read_waiting(read)};
-    rotation.reason = read.text("reason").value_or(rotation.reason);
-    if (read.flag("dry-run")) {
-        const auto request = contract::request_body(
-            contract::RotatePassword{rotation.allow_unavailable}, rotation.reason);
-        return report_staged_dry_run(plan_staged(request, choice), terminal);
-    }
-    return rotate_inter_broker_password(rotation, choice, terminal);
-}
-
-}  // namespace
-
-int rotate_inter_broker_password(const PasswordRotation& rotation, const ClusterChoice& choice,
-                                 Terminal& terminal) {
-    const auto request = contract::request_body(
-        contract::RotatePassword{rotation.allow_unavailable}, rotation.reason);
-    const auto plan = plan_or_continue(request, choice, false);
-    if (const auto may = plan ? check_staged_plan(*plan) : std::unexpected(plan.error()); !may) {
-        return report_error(terminal, may.error());
-    }
-    const int code =
-        run_operation({.request = request, .waiting = rotation.waiting}, choice, terminal);
-    if (code == kExitDone) {
+Result<int> rotate_inter_broker_password(const Reader& read, const ClusterChoice& choice,
+                                         Terminal& terminal) {
+    const auto request = granted(api::RotatePasswordRequest{.reason = read.text("reason").value_or(
+                                                                "ballast secrets rotate")},
+                                 {}, read);
+    const auto waiting = read_waiting(read).by_default();
+    TRY(const auto plan, plan_or_continue(api::write(request), read, choice));
+    TRY(const int code,
+        run_staged(request, plan, "yes", {.waiting = waiting}, read, choice, terminal));
+    if (code == kExitDone && !read.flag("dry-run")) {
         terminal.write(
             fmt::format("{}; create a new backup, because older ones lack the new password\n",
-                        rotation.waiting.waits() ? "the nodes refuse the old inter-broker password"
-                                                 : "wait until the operation has finished"));
+                        waiting.waits() ? "the nodes refuse the old inter-broker password"
+                                        : "wait until the operation has finished"));
     }
     return code;
 }
@@ -48,7 +32,7 @@ int rotate_inter_broker_password(const PasswordRotation& rotation, const Cluster
 std::vector<CommandSpec> password_rows() {
     return {
         {.path = "secrets rotate",
-         .run = run_secrets_rotate,
+         .run = reporting<rotate_inter_broker_password>,
          .summary = "Rotate the inter-broker password",
          .text =
              "Brokers and controllers log in to each other as a super user, with a password that "

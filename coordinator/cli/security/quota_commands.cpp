@@ -32,7 +32,8 @@ std::string quota_page(const Json::Value& quotas, const Terminal& terminal) {
                 row.push_back({part.isNull() ? "-" : part.asString()});
             }
             row.push_back({name});
-            row.push_back({fmt::format("{}", quota["quotas"][name].asDouble())});
+            row.push_back(
+                {setting_with_units(name, fmt::to_string(quota["quotas"][name].asDouble()))});
             table.add(std::move(row));
         }
     }
@@ -69,7 +70,7 @@ Result<int> run_quota_set(const Reader& read, const ClusterChoice& choice, Termi
         call_admin(choice, {.method = "POST", .path = "/v1/quotas", .body = body}));
     terminal.result() = done;
     if (options.dry_run) {
-        return report_dry_run(preview_from_json(done["preview"]), terminal);
+        return report_dry_run(Result<Json::Value>(done), terminal);
     }
     terminal.write(fmt::format("quota for {}\n", printable(describe_quota_change(done))));
     print_each_warning(terminal, done["warnings"]);

@@ -11,9 +11,9 @@
 #include "coordinator/admin/users/user_directory.hpp"
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
-#include "coordinator/cli/config/confirm_change.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/reporting.hpp"
+#include "coordinator/cli/operations/run_change.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/preview_page.hpp"
@@ -154,24 +154,29 @@ Result<int> run_user_rotate(const Reader& read, const ClusterChoice& choice, Ter
 }
 
 Result<int> run_user_delete(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto& name = read.argument();
     const bool keeps_acls = read.flag("keep-acls");
-    const AdminCall plan{
-        .method = "POST",
-        .path = "/v1/plan/users/delete",
-        .body = json_object({{"name", read.argument()}, {"keep_acls", keeps_acls}})};
+    const auto plan = [&] {
+        return post_admin<api::PreviewAnswer>(choice, "/v1/plan/users/delete",
+                                              api::UserDeletionPlanRequest{name, keeps_acls});
+    };
     if (read.flag("dry-run")) {
-        return report_dry_run(call_admin(choice, plan), terminal);
+        TRY(const auto answer, plan());
+        return report_dry_run(answer.preview, terminal);
     }
-    if (!read.flag("yes") && terminal.can_ask()) {
+    auto effects = guard::unconfirmed(
+        effects_of(guard::UserChange{name, guard::UserChange::Kind::remove}), read_consent(read));
+    if (!effects.empty()) {
+        effects.front().message =
+            fmt::format("This revokes the credentials of {}{}, and disconnects its clients.", name,
+                        keeps_acls ? "" : ", removes its allow ACLs and quotas");
         // A missing preview must not keep anybody from ending access. The deletion reports errors.
-        if (const auto planned = call_admin(choice, plan)) {
-            print_preview(preview_from_json((*planned)["preview"]), false, read.output(), terminal);
-        }
+        print_preview((terminal.can_ask() ? plan() : api::PreviewAnswer())
+                          .value_or(api::PreviewAnswer())
+                          .preview,
+                      false, false, terminal);
+        TRY_VOID(confirm_effects(effects, {}, "yes", terminal));
     }
-    TRY_VOID(confirm_irreversible(
-        fmt::format("This revokes the credentials of {}{}, and disconnects its clients.",
-                    read.argument(), keeps_acls ? "" : ", removes its allow ACLs and quotas"),
-        read.flag("yes"), terminal));
     return delete_user(read.argument(), keeps_acls, choice, terminal);
 }
 
@@ -260,6 +265,7 @@ CommandSpec user_delete_spec() {
                         dry_run(),
                         result_output()},
             .confirms = kDoNotAsk,
+            .risks = {Risk::lockout},
             .examples = {{"ballast user delete billing", "Delete the user billing"}},
             .exit_codes = {
                 {0, "the user was deleted, and every running broker refuses it"},

@@ -324,7 +324,7 @@ std::string may_stop_page(const Json::Value& answer, const Terminal& terminal) {
         blocker_lines(answer["blockers"], terminal, said == "no" ? Colour::red : Colour::yellow));
 }
 
-std::string plan_page(const Json::Value& plan, const Terminal& terminal) {
+std::string plan_page(const api::Plan& plan, const Terminal& terminal) {
     return preview_page(roll_preview(plan), terminal);
 }
 

@@ -7,13 +7,14 @@
 #include <string>
 
 #include "coordinator/cli/output/terminal.hpp"
+#include "coordinator/contract/messages.hpp"
 
 namespace ballast::cli {
 
 std::string health_page(const Json::Value& health, const Terminal& terminal);
 std::string top_page(const Json::Value& nodes, const Terminal& terminal);
 std::string may_stop_page(const Json::Value& answer, const Terminal& terminal);
-std::string plan_page(const Json::Value& plan, const Terminal& terminal);
+std::string plan_page(const api::Plan& plan, const Terminal& terminal);
 
 // A member of an answer, fit for a terminal; empty where it is no text.
 std::string text_member(const Json::Value& value, const char* name);

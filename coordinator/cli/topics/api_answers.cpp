@@ -62,29 +62,12 @@ void print_each_warning(Terminal& terminal, const Json::Value& warnings) {
     }
 }
 
-bool weakens_security(const Json::Value& plan) {
-    const auto& effects = plan["effects"];
-    return std::any_of(effects.begin(), effects.end(), [](const Json::Value& effect) {
-        return effect["kind"] == "weakens_security";
+std::optional<std::int64_t> read_timestamp(const Reader& read, const char* option) {
+    return read.text(option).transform([](const std::string& moment) {
+        const auto ago = parse_duration(moment);
+        const auto time = ago ? SystemClock().wall() - *ago : *parse_rfc3339(moment);
+        return std::max<std::int64_t>(time.time_since_epoch() / std::chrono::milliseconds{1}, 0);
     });
-}
-
-void accept_losses(Json::Value& request, const Json::Value& plan, bool has_yes) {
-    request["accept_loss"] = has_yes;
-    for (const auto& effect : plan["effects"]) {
-        if (effect["needs_consent"].asBool()) {
-            request["accept_effects"].append(effect["id"]);
-        }
-    }
-}
-
-void print_new_warnings(Terminal& terminal, const Json::Value& plan, const Json::Value& answer) {
-    const std::set<Json::Value> shown(plan["warnings"].begin(), plan["warnings"].end());
-    for (const auto& warning : answer["warnings"]) {
-        if (!shown.contains(warning)) {
-            print_warning(terminal, printable(warning.asString()));
-        }
-    }
 }
 
 }  // namespace ballast::cli

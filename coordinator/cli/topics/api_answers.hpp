@@ -7,6 +7,7 @@
 #include <string>
 
 #include "coordinator/cli/client/admin_call.hpp"
+#include "coordinator/cli/frame/argument_reader.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/terminal.hpp"
 
@@ -29,13 +30,7 @@ std::string number_cell(const Json::Value& number);
 
 void print_each_warning(Terminal& terminal, const Json::Value& warnings);
 
-// That needs a flag of its own, so check it before accept_losses().
-bool weakens_security(const Json::Value& plan);
-
-// Adds the consent to a request. Without --yes, it covers only the harm that `plan` has shown.
-void accept_losses(Json::Value& request, const Json::Value& plan, bool has_yes);
-
-// Prints the warnings of `answer` that `plan` did not have.
-void print_new_warnings(Terminal& terminal, const Json::Value& plan, const Json::Value& answer);
+// An option that is a time or a duration before now, in milliseconds since 1970.
+std::optional<std::int64_t> read_timestamp(const Reader& read, const char* option);
 
 }  // namespace ballast::cli

@@ -5,11 +5,14 @@
 #include <utility>
 #include <vector>
 
+#include "common/base/collect.hpp"
 #include "common/base/display_width.hpp"
 #include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/reporting.hpp"
+#include "coordinator/cli/operations/run_change.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
@@ -17,7 +20,6 @@
 #include "coordinator/host/client/document_file.hpp"
 #include "coordinator/import/export_file.hpp"
 #include "coordinator/inventory/inventory_json.hpp"
-#include "coordinator/preview/plan_previews.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -54,8 +56,8 @@ Result<int> run_export(const Reader& read, const ClusterChoice& choice, Terminal
     return kExitDone;
 }
 
-int report_postponed(const Json::Value& answer, Terminal& terminal) {
-    if (answer["postponed"].empty()) {
+int report_postponed(const api::ImportResult& answer, Terminal& terminal) {
+    if (answer.postponed->empty()) {
         return kExitDone;
     }
     print_problem(terminal, "a part of the file was not imported; the warnings above say why");
@@ -63,7 +65,6 @@ int report_postponed(const Json::Value& answer, Terminal& terminal) {
 }
 
 Result<int> run_import(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const bool is_dry_run = read.flag("dry-run");
     TRY(const auto wanted, read_inventory_file(read.argument(), terminal));
     AdminCall call{.method = "POST", .path = "/v1/plan/import"};
     call.body["inventory"] = to_json_value(wanted);
@@ -71,55 +72,46 @@ Result<int> run_import(const Reader& read, const ClusterChoice& choice, Terminal
         call.body["inventory"].removeMember("acls");
     }
     call.body["prune"] = read.flag("prune");
-    TRY(const auto plan, call_all_pages(choice, call,
-                                        {"summary", "losses", "effects", "postponed",
-                                         "changes.create_topics", "changes.alter_topics"}));
-    std::string page;
-    for (const auto& line : plan["summary"]) {
-        page += printable(line.asString()) + "\n";
+    TRY(const auto pages, call_all_pages(choice, call,
+                                         {"summary", "losses", "effects", "postponed",
+                                          "changes.create_topics", "changes.alter_topics"}));
+    TRY(const auto plan, api::read<api::ImportResult>(pages));
+    add_to_result(pick_members(pages, {"changes", "warnings", "losses", "applied"}), terminal);
+    // The pages together make the preview.
+    Preview preview{
+        .summary = plan.summary, .warnings = plan.warnings, .changes_nothing = !plan.has_changes};
+    add_effects(preview, to_vector(*plan.effects, effect_of_message));
+    preview.effects = *plan.effects;
+    if (plan.summary.empty() && plan.warnings.empty()) {
+        preview.summary = {"the cluster already matches the file"};
     }
-    const bool matches = page.empty() && plan["warnings"].empty();
-    terminal.write(matches ? "the cluster already matches the file\n" : page);
-    terminal.result()["changes"] = plan["changes"];
-    terminal.result()["dry_run"] = is_dry_run;
-    terminal.result()["applied"] = false;
-    terminal.result()["warnings"] = plan["warnings"];
-    terminal.result()["losses"] = plan["losses"];
-    print_each_warning(terminal, plan["warnings"]);
-    print_each_warning(terminal, plan["losses"]);
-    if (is_dry_run) {
-        return kExitDone;
+    if (std::ranges::any_of(*plan.effects, [](const auto& one) {
+            return *one.needs_consent && !one.risk.is_set();
+        })) {
+        return std::unexpected(outdated_for_consents());
     }
-    if (!plan["has_changes"].asBool()) {
-        return report_postponed(plan, terminal);
+    const auto code = run_change({preview}, read, terminal, [&](const Accepted& accepted) {
+        call.path = "/v1/import";
+        if (!accepted.empty()) {
+            call.body["accept_effects"] = json_array(accepted, &api::Effect::id);
+        }
+        const auto done = api::read<api::ImportResult>(call_all_pages(choice, call, {"postponed"}));
+        if (!done) {
+            return report_error(
+                terminal, done.error(),
+                "the changes made so far remain; run the same command again to continue");
+        }
+        print_new_warnings(done->warnings, plan.warnings, terminal);
+        terminal.result()["applied"] = true;
+        terminal.write(done->postponed->empty() ? "done\n" : "");
+        return report_postponed(*done, terminal);
+    });
+    if (!code && code.error().advice.contains(row_of(Risk::less_security).member)) {
+        return report_error(terminal, code.error(), "add --without-acls to import everything else");
     }
-    if (weakens_security(plan) && !read.flag("allow-less-security")) {
-        return report_error(
-            terminal,
-            {ErrorKind::refused,
-             "nothing was changed: this import gives clients access that is denied, or was or may "
-             "have been revoked",
-             "LESS_SECURITY"},
-            "add --without-acls to import everything else, or --allow-less-security to accept it");
-    }
-    const auto harm = harm_to_confirm(plan);
-    if (!harm.empty() && !read.flag("yes") && !terminal.confirm(harm, "yes")) {
-        return report_error(terminal,
-                            {ErrorKind::refused, "not confirmed: nothing was changed", {}},
-                            "type yes at the prompt, or pass --yes");
-    }
-    call.path = "/v1/import";
-    accept_losses(call.body, plan, read.flag("yes"));
-    const auto done = call_all_pages(choice, call, {"postponed"});
-    if (!done) {
-        return report_error(
-            terminal, done.error(),
-            "the changes made so far remain; run the same command again to continue");
-    }
-    print_new_warnings(terminal, plan, *done);
-    terminal.result()["applied"] = true;
-    terminal.write((*done)["postponed"].empty() ? "done\n" : "");
-    return report_postponed(*done, terminal);
+    return code && preview.changes_nothing && !read.flag("dry-run")
+               ? report_postponed(plan, terminal)
+               : code;
 }
 
 CommandSpec export_inventory_spec() {
@@ -158,13 +150,12 @@ CommandSpec import_inventory_spec() {
                      .value = flag(),
                      .help = "Also remove quotas, ACLs and configs that are not in FILE"},
                     {.name = "without-acls", .value = flag(), .help = "Leave all ACLs as they are"},
-                    {.name = "allow-less-security",
-                     .value = flag(),
-                     .help = "Allow revoked ACLs to return, resources to open to everyone, and "
-                             "deny ACLs to be pruned"},
                     dry_run(),
                     result_output()},
-        .confirms = kDoNotAsk,
+        .confirms =
+            "Confirm new partitions, pruned ACLs and ended overrides; it accepts no loss of "
+            "records",
+        .risks = {Risk::loss, Risk::less_security, Risk::unavailable, Risk::lockout},
         .examples = {{"ballast import before.json --dry-run", "Show what an import would change"}},
         .exit_codes = {{0, "the import is done, or there are no changes"},
                        {1, "the file cannot be read, or a part of it cannot be imported now"},

@@ -10,11 +10,11 @@
 #include "coordinator/admin/topics/topic_json.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/reporting.hpp"
+#include "coordinator/cli/operations/run_change.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/preview_page.hpp"
-#include "coordinator/cli/topics/alteration.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
 #include "coordinator/cli/topics/producers_command.hpp"
 #include "coordinator/cli/topics/topic_output.hpp"
@@ -24,16 +24,6 @@
 
 namespace ballast::cli {
 namespace {
-
-// A change that was made, as a sentence or as an object.
-void report_change(Terminal& terminal, OutputFormat format, std::string_view topic,
-                   std::string_view verb, std::string_view why_not = {}) {
-    const Json::Value answer =
-        json_object({{"topic", std::string(topic)}, {verb.data(), why_not.empty()}});
-    terminal.write(is_structured(format)
-                       ? structured_text(answer, format)
-                       : fmt::format("topic {} {}\n", topic, why_not.empty() ? verb : why_not));
-}
 
 // All pages of the coordinator's answer in one.
 Result<Json::Value> troubled_topics(const PartitionFilter& trouble, const ClusterChoice& choice) {
@@ -69,40 +59,23 @@ PartitionFilter read_trouble(const Reader& read) {
             .unavailable = read.flag("unavailable")};
 }
 
-// The members that the requests to create and to alter a topic share.
-Json::Value topic_request(const Reader& read) {
-    Json::Value body(Json::objectValue);
-    if (const auto partitions = read.integer("partitions")) {
-        body["partitions"] = *partitions;
-    }
-    for (const auto& [key, setting] : read.key_values("config")) {
-        body["config"][key] = setting;
-    }
-    if (read.flag("allow-internal")) {
-        body["allow_internal"] = true;
-    }
-    return body;
-}
-
 Result<int> run_topic_create(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto& name = read.argument();
-    auto body = topic_request(read);
-    body["name"] = name;
-    body["if_not_exists"] = read.flag("if-not-exists");
-    if (const auto factor = read.integer("replication-factor")) {
-        body["replication_factor"] = *factor;
-    }
+    const api::TopicCreateRequest request{.name = read.argument(),
+                                          .partitions = read.integer("partitions"),
+                                          .replication_factor = read.integer("replication-factor"),
+                                          .config = api::if_any(read.key_values("config")),
+                                          .allow_internal = read.flag("allow-internal"),
+                                          .if_not_exists = read.flag("if-not-exists")};
     if (read.flag("dry-run")) {
-        return report_dry_run(
-            call_admin(choice, {.method = "POST", .path = "/v1/plan/topics", .body = body}),
-            terminal);
+        TRY(const auto plan, post_admin<api::TopicCreated>(choice, "/v1/plan/topics", request));
+        return report_dry_run(*plan.preview, terminal);
     }
-    TRY(const auto answer,
-        call_admin(choice, {.method = "POST", .path = "/v1/topics", .body = body}));
-    print_each_warning(terminal, answer["warnings"]);
-    report_change(terminal, read.output(), name, "created",
-                  answer["created"].asBool() ? "" : "already exists");
-    return kExitDone;
+    TRY(const auto answer, post_admin<api::TopicCreated>(choice, "/v1/topics", request));
+    print_new_warnings(answer.warnings, {}, terminal);
+    return report_change(
+        api::write(answer), {"topic", "created"},
+        fmt::format("topic {} {}", answer.topic, answer.created ? "created" : "already exists"),
+        read, terminal);
 }
 
 Result<int> run_topic_list(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
@@ -149,62 +122,43 @@ Result<int> run_topic_describe(const Reader& read, const ClusterChoice& choice,
     return kExitDone;
 }
 
-int run_topic_alter(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_topic_alter(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto& name = read.argument();
-    AdminCall call{.method = "POST",
-                   .path = fmt::format("/v1/plan/topics/{}/alter", name),
-                   .body = topic_request(read)};
-    call.body["unset"] = text_array(read.texts("unset"));
-    return run_alteration(read, choice, terminal, "topic", std::move(call));
-}
-
-Result<Json::Value> plan_deletion(const Reader& read, const ClusterChoice& choice) {
-    return call_admin(choice,
-                      {.method = "POST",
-                       .path = fmt::format("/v1/plan/topics/{}/delete", read.argument()),
-                       .body = json_object({{"allow_internal", read.flag("allow-internal")}})});
-}
-
-// Nobody is asked to confirm a deletion that would be refused.
-Result<bool> confirm_deletion(const Reader& read, const ClusterChoice& choice, AdminCall& deletion,
-                              Terminal& terminal) {
-    const auto& name = read.argument();
-    TRY(const auto described, call_admin(choice, {.path = "/v1/topics/" + name}));
-    if (described.isMember("id")) {  // The answer counts only for this topic, not for its name.
-        deletion.query["id"] = described["id"].asString();
-    }
-    const kafka::Topic topic{.name = name, .internal = described["internal"].asBool()};
-    if (!read.flag("allow-internal")) {
-        TRY_VOID(check_not_internal(topic, Deed::remove));
-    }
-    TRY(const auto plan, plan_deletion(read, choice));
-    print_preview(preview_from_json(plan["preview"]), false, read.output(), terminal);
-    const auto harm = internal_topic_harm(topic, Deed::remove);
-    return terminal.confirm(fmt::format("This deletes the topic {} and all its records{}{}.", name,
-                                        harm.empty() ? "" : ": ", harm),
-                            name);
+    const api::TopicAlterRequest request{.partitions = read.integer("partitions"),
+                                         .config = api::if_any(read.key_values("config")),
+                                         .unset = read.texts("unset"),
+                                         .allow_internal = read.flag("allow-internal")};
+    TRY(const auto answer, change_object<api::TopicAlteration>("topics/" + name + "/alter", request,
+                                                               name, read, choice, terminal));
+    return report_change(api::write(answer), {"topic", "altered", "partitions", "config"},
+                         answer.summary.empty() ? ""
+                                                : fmt::format("topic {} {}altered", name,
+                                                              answer.altered ? "" : "would be "),
+                         read, terminal);
 }
 
 Result<int> run_topic_delete(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto& name = read.argument();
-    if (read.flag("dry-run")) {
-        return report_dry_run(plan_deletion(read, choice), terminal);
-    }
     AdminCall call{.method = "DELETE", .path = "/v1/topics/" + name, .query = {{"confirm", name}}};
-    TRY(const auto confirmed,
-        read.flag("yes") ? Result<bool>(true) : confirm_deletion(read, choice, call, terminal));
-    if (!confirmed) {
-        return report_error(terminal,
-                            {ErrorKind::refused, "not confirmed: nothing was deleted", {}},
-                            "type the topic's name at the prompt, or pass --yes");
-    }
     if (read.flag("allow-internal")) {
         call.query["allow_internal"] = "true";
     }
-    TRY(const auto answer, call_admin(choice, call));
-    print_each_warning(terminal, answer["warnings"]);
-    report_change(terminal, read.output(), name, "deleted");
-    return 0;
+    const auto send = [&](const Accepted& /*accepted*/) -> Result<int> {
+        TRY(const auto answer, api::read<api::TopicDeleted>(call_admin(choice, call)));
+        print_new_warnings(answer.warnings, {}, terminal);
+        return report_change(api::write(answer), {"topic", "deleted"}, "topic " + name + " deleted",
+                             read, terminal);
+    };
+    // The command names its one effect, and the amounts of a preview take long to read.
+    if (!read.flag("dry-run") &&
+        guard::unconfirmed(effects_of(guard::TopicDeletion{name}), read_consent(read)).empty()) {
+        return send({});
+    }
+    TRY(const auto plan, post_admin<api::TopicDeletionPlan>(
+                             choice, "/v1/plan/topics/" + name + "/delete",
+                             api::TopicDeletionPlanRequest{read.flag("allow-internal")}));
+    call.query["id"] = plan.id;  // The answer counts only for this topic, not for its name.
+    return run_change({plan.preview, name}, read, terminal, send);
 }
 
 constexpr std::int64_t kMaxReplicas = 32767;  // INT16 in CreateTopics
@@ -315,6 +269,7 @@ CommandSpec topic_delete_spec() {
                         "Delete an internal topic, and the state that Kafka keeps in it"),
                     dry_run(), output({"text", "json", "yaml"})},
         .confirms = kDoNotAsk,
+        .risks = {Risk::loss},
         .examples = {{"ballast topic delete orders --yes", "Delete a topic without confirmation"}},
         .exit_codes = {{0, "the topic was deleted, or the dry run succeeded"},
                        {1, "the topic does not exist"},
@@ -326,13 +281,14 @@ CommandSpec topic_delete_spec() {
 CommandSpec topic_alter_spec() {
     return {
         .path = "topic alter",
-        .run = run_topic_alter,
+        .run = reporting<run_topic_alter>,
         .summary = "Change a topic's settings or add partitions",
         .text =
             "The command shows the changes and applies them. If records may be lost, for example "
-            "through a shorter retention or a different cleanup policy, or if writes would fail "
-            "through a higher min.insync.replicas, it warns you and asks for "
-            "confirmation. The number of partitions can only be increased. Adding partitions "
+            "through a shorter retention or a different cleanup policy, it asks, or needs "
+            "--accept-loss. If writes would fail through a higher min.insync.replicas, it needs "
+            "--allow-unavailable. The number of partitions can only be increased. Adding "
+            "partitions "
             "cannot be undone, and it changes which partition a key maps to. It needs a "
             "confirmation if the topic is compacted, or if a Kafka Streams application with state "
             "reads it.",
@@ -353,7 +309,8 @@ CommandSpec topic_alter_spec() {
              allow_internal("Add partitions to an internal topic or limit its retention, although "
                             "Kafka then loses state"),
              output({"text", "json", "yaml"})},
-        .confirms = "Do not ask for confirmation, even if records may be lost",
+        .confirms = "Confirm new partitions; it accepts no loss of records",
+        .risks = {Risk::loss, Risk::unavailable, Risk::client_errors},
         .examples = {{"ballast topic alter orders --partitions 12 --dry-run",
                       "Preview an increase to 12 partitions"},
                      {"ballast topic alter orders --config retention.ms=1d",

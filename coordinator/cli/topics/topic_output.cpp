@@ -142,14 +142,6 @@ std::string render_topic(const Json::Value& topic, OutputFormat format, const Te
     return out + table.render(terminal) + topic_group_table(topic["groups"], terminal);
 }
 
-std::string render_change(const Json::Value& change, OutputFormat format) {
-    auto answer = change.isMember("group")
-                      ? pick_members(change, {"group", "altered"})
-                      : pick_members(change, {"topic", "altered", "partitions"});
-    answer["config"] = pick_from_each(change["config"], {"name", "from", "to"});
-    return structured_text(answer, format);
-}
-
 std::string render_troubled_topics(const Json::Value& topics, OutputFormat format,
                                    const Terminal& terminal) {
     if (format != OutputFormat::table) {

@@ -21,7 +21,4 @@ std::string render_troubled_topics(const Json::Value& topics, OutputFormat forma
 // are marked.
 std::string render_topic(const Json::Value& topic, OutputFormat format, const Terminal& terminal);
 
-// The answer to POST /v1/topics/{topic}/alter, as JSON or YAML.
-std::string render_change(const Json::Value& change, OutputFormat format);
-
 }  // namespace ballast::cli

@@ -190,7 +190,7 @@ Result<void> ClusterStart::decide() {
 }
 
 Result<coordinator::DocumentChange> ClusterStart::change() const {
-    if (conflict_ && !options_.confirmed.yes && starts() > 0) {
+    if (conflict_ && !options_.confirmed.irreversible && starts() > 0) {
         return fail(ErrorKind::refused,
                     "nothing was changed: " + conflict_->message +
                         "; to continue with the coordinator's, add --yes",

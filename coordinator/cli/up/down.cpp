@@ -11,6 +11,7 @@
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/interrupts.hpp"
+#include "coordinator/cli/operations/run_change.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/progress.hpp"
 #include "coordinator/cli/up/next_up.hpp"
@@ -86,7 +87,9 @@ bool Down::confirm(const PurgeList& list) {
             terminal_.write_error("  " + path.string() + "\n");
         }
     }
-    return terminal_.confirm("This cannot be undone.", record_.name);
+    return confirm_effects(guard::irreversible_effects("This cannot be undone."), {}, record_.name,
+                           terminal_)
+        .has_value();
 }
 
 int Down::stop(std::vector<StopTarget> targets) {

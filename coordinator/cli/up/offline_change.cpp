@@ -5,10 +5,10 @@
 #include <algorithm>
 
 #include "common/base/display_width.hpp"
-#include "coordinator/cli/config/declaration_apply.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/host/client/document_file.hpp"
+#include "coordinator/plan/changes/change_gate.hpp"
 #include "coordinator/plan/changes/stale_revision.hpp"
 
 namespace ballast::cli {
@@ -61,24 +61,16 @@ void show_offline_change(const coordinator::DocumentChange& change,
             "  changes to the declarations (`ballast health` reports any that are refused):\n");
     }
     for (const auto& entry : declared) {
-        terminal.write("    " + printable(declaration_change_line(entry)) + "\n");
+        terminal.write("    " + printable(entry.what) + "\n");
     }
 }
 
-Result<void> confirm_offline_change(const coordinator::DocumentChange& change, ConfirmFlags flags,
+Result<void> confirm_offline_change(const coordinator::DocumentChange& change,
+                                    std::string irreversible, const guard::Consent& given,
                                     Terminal& terminal) {
-    auto confirmed = confirm_change(change.may_lose(), change.is_less_secure(), flags, terminal);
-    if (confirmed) {
-        const auto effect = coordinator::irreversible_step(change);
-        return effect.empty() ? Result<void>() : confirm_irreversible(effect, flags.yes, terminal);
-    }
-    auto error = std::move(confirmed).error();
-    for (const auto& difference : change.differences) {
-        if (difference.may_lose || difference.less_secure) {
-            error.message += "\n  " + with_risks(difference);
-        }
-    }
-    return std::unexpected(std::move(error));
+    auto effects = guard::irreversible_effects(std::move(irreversible));
+    std::ranges::move(coordinator::effects_of(change), std::back_inserter(effects));
+    return confirm_effects(effects, given, "yes", terminal);
 }
 
 }  // namespace ballast::cli

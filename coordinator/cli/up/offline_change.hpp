@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "common/base/result.hpp"
+#include "coordinator/cli/output/terminal.hpp"
 #include "coordinator/cli/up/options.hpp"
 #include "coordinator/model/revision.hpp"
 #include "coordinator/plan/changes/document_change.hpp"
@@ -25,8 +26,10 @@ void show_offline_change(const coordinator::DocumentChange& change,
                          const std::vector<document::DeclarationChange>& declared,
                          Terminal& terminal);
 
-// Errors: those of confirm_change(), followed by the risky differences.
-Result<void> confirm_offline_change(const coordinator::DocumentChange& change, ConfirmFlags flags,
+// `irreversible` names a further step that cannot be undone, or is empty. Errors: as
+// confirm_effects().
+Result<void> confirm_offline_change(const coordinator::DocumentChange& change,
+                                    std::string irreversible, const guard::Consent& given,
                                     Terminal& terminal);
 
 }  // namespace ballast::cli

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "coordinator/cli/config/confirm_change.hpp"
+#include "coordinator/guard/effect.hpp"
 
 namespace ballast::cli {
 
@@ -25,7 +25,7 @@ struct UpOptions {
     bool allow_unavailable = false;     // of JVMs without a ballast-init: restart them all the same
     std::chrono::milliseconds timeout = std::chrono::minutes(10);
     int against = 0;  // the revision that a change is based on; 0: see the file's first line
-    ConfirmFlags confirmed = {};
+    guard::Consent confirmed = {};
     bool allow_downgrade = false;
     std::optional<std::string> security = {};  // "strict" or "open"
 };

@@ -12,8 +12,8 @@
 #include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/cli/client/bootstrap.hpp"
-#include "coordinator/cli/config/confirm_change.hpp"
 #include "coordinator/cli/frame/interrupts.hpp"
+#include "coordinator/cli/operations/run_change.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/progress.hpp"
 #include "coordinator/cli/up/cluster_start.hpp"
@@ -28,6 +28,7 @@
 #include "coordinator/host/client/clean_stop.hpp"
 #include "coordinator/host/client/suggestion.hpp"
 #include "coordinator/pki/certificates.hpp"
+#include "coordinator/plan/changes/change_gate.hpp"
 #include "coordinator/state/cluster_id.hpp"
 #include "coordinator/state/replication_choice.hpp"
 
@@ -144,9 +145,8 @@ int Up::decide() {
     for (const auto& line : start_.variable_changes()) {
         terminal_.write("  " + suggest_for(start_.name(), line) + "\n");
     }
-    const bool asks = change->may_lose() || change->is_less_secure() ||
-                      !coordinator::irreversible_step(*change).empty() ||
-                      !start_.plan().irreversible.empty();
+    const bool asks =
+        !coordinator::effects_of(*change).empty() || !start_.plan().irreversible.empty();
     return asks ? confirm(*change) : kExitDone;
 }
 
@@ -156,10 +156,8 @@ int Up::confirm(const coordinator::DocumentChange& change) {
         return leave_early();
     }
     interrupts_.reset();
-    auto confirmed = confirm_offline_change(change, options_.confirmed, terminal_);
-    if (const auto& effect = start_.plan().irreversible; confirmed && !effect.empty()) {
-        confirmed = confirm_irreversible(effect, options_.confirmed.yes, terminal_);
-    }
+    const auto confirmed =
+        confirm_offline_change(change, start_.plan().irreversible, options_.confirmed, terminal_);
     interrupts_.emplace(true);
     begin_ = clock_.steady();  // the time at the prompt does not count toward --timeout
     return confirmed ? kExitDone : fail_with(confirmed.error());

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/operations/run_change.hpp"
 #include "coordinator/cli/up/up.hpp"
 
 namespace ballast::cli {
@@ -25,7 +26,7 @@ int run_up_command(const Reader& read, const ClusterChoice& /*choice*/, Terminal
                    .allow_unavailable = read.flag("allow-unavailable"),
                    .timeout = read.duration("timeout"),
                    .against = read.integer("against").value_or(0),
-                   .confirmed = read_confirm_flags(read),
+                   .confirmed = read_consent(read),
                    .allow_downgrade = read.flag("allow-downgrade"),
                    .security = read.text("security")},
                   terminal);
@@ -122,7 +123,7 @@ CommandSpec up_spec() {
              "confirmed, a declaration was refused, restarting such a JVM is unsafe, or the "
              "controllers' data is missing"},
             {5, "not all nodes were ready, or not all declarations applied, in time"}}};
-    return with_confirm_options(std::move(spec));
+    return with_consents(std::move(spec), {Risk::loss, Risk::less_security});
 }
 
 }  // namespace

@@ -211,6 +211,7 @@ bool is_still_silent(const ClientWatch& watch, const std::string& key) {
 
 }  // namespace
 
+// An operation that 0.5.0 has started can have a consent to all client errors.
 bool is_judged(const Operation& operation, const ClusterView& view) {
     const auto& work = operation.work;
     const auto& rollout = work.document.rollout;
@@ -398,7 +399,8 @@ void halt_rolling_change(Operation& operation, const ClientWatch& watch, WallTim
         operation, watch, at,
         fmt::format(fmt::runtime(operation.parent.empty()
                                      ? "To go back, run `ballast operations cancel {0}` and then "
-                                       "`ballast operations rollback {0}`"
+                                       "`ballast operations rollback {0}`, which needs "
+                                       "--allow-less-security if this change tightened security"
                                      : "To stop here, run `ballast operations cancel {0}`"),
                     operation.id));
 }

@@ -110,6 +110,7 @@ class ClientComparison {
             ErrorKeys keys{rise->first};
             auto novelty = is_new(error, rise->second) ? std::optional(rise->second) : std::nullopt;
             std::int64_t of_canary = 0;
+            bool is_excused = false;
             for (const auto& other : errors) {
                 const auto of_detail = seen.rises.find(error_key(other));
                 if (!counts_error(other, error) || of_detail == seen.rises.end()) {
@@ -117,6 +118,8 @@ class ClientComparison {
                 }
                 if (is_of_canary(other)) {
                     of_canary += of_detail->second.readings;
+                } else if (is_accepted_denial(other)) {
+                    is_excused = true;
                 } else if (is_new(other, of_detail->second) &&
                            (novelty || is_own_error(other, error, of_detail->second))) {
                     details.push_back(describe_detail(other));
@@ -124,7 +127,7 @@ class ClientComparison {
                     novelty = novelty.value_or(of_detail->second);
                 }
             }
-            if (!novelty || (of_canary > 0 && details.empty())) {
+            if (!novelty || ((of_canary > 0 || is_excused) && details.empty())) {
                 continue;
             }
             auto words = describe_failure(node, error, rise->second.count, details);
@@ -155,7 +158,7 @@ class ClientComparison {
             const auto own = seen.usual->at(topic).rate;
             const auto others = usual_rate(topic) - own;
             if (awaited.since == SteadyTime{} || written == watch_.written.end() ||
-                others < own / 100 || check_.accepted.contains(silence_key(topic))) {
+                others < own / 100 || is_accepted_silence(seen, topic)) {
                 continue;
             }
             const auto& all = written->second;
@@ -191,6 +194,21 @@ class ClientComparison {
     ProofTimes times_;
     ErrorKeys rises_elsewhere_;
     SteadyTime compared_ = SteadyTime::max();  // Each unchanged broker has been read since then.
+
+    bool is_accepted_denial(const ClientError& error) const {
+        return error.rejection && !error.rejection->principal.empty() &&
+               (check_.accepted.contains(denial_key("*")) ||
+                check_.accepted.contains(denial_key(error.rejection->principal)));
+    }
+
+    bool is_accepted_silence(const ClientWatch::Broker& seen, const std::string& topic) const {
+        return check_.accepted.contains(silence_key(topic)) ||
+               check_.accepted.contains(silence_key("*")) ||
+               (seen.last &&
+                std::ranges::any_of(seen.last->clients->errors, [&](const ClientError& error) {
+                    return is_accepted_denial(error) && error.rejection->name == topic;
+                }));
+    }
 
     std::int64_t earlier(const std::string& key) const {
         const auto found = check_.earlier.find(key);
@@ -289,10 +307,6 @@ class ClientComparison {
 };
 
 }  // namespace
-
-std::string silence_key(const std::string& topic) {
-    return "Silence " + topic;
-}
 
 ClientEvidence weigh_clients(const ClientCheck& check, const ClientWatch& watch,
                              const ClusterView& view, SteadyTime now, ProofTimes times) {

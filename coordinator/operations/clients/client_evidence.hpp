@@ -7,6 +7,7 @@
 
 #include "coordinator/model/cluster_view.hpp"
 #include "coordinator/operations/clients/client_check_state.hpp"
+#include "coordinator/plan/changes/client_effects.hpp"
 
 namespace ballast::coordinator {
 
@@ -26,9 +27,6 @@ struct ClientEvidence {
 
 ClientEvidence weigh_clients(const ClientCheck& check, const ClientWatch& watch,
                              const ClusterView& view, SteadyTime now, ProofTimes times);
-
-// The key of the writes to a topic that a broker no longer gets.
-std::string silence_key(const std::string& topic);
 
 // Adds the errors that the unchanged brokers have had lately to those that are no news.
 void note_earlier_errors(ErrorCounts& earlier, const ClientWatch& watch, const ClusterView& view);

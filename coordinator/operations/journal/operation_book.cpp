@@ -141,7 +141,9 @@ Operation make_operation(const OperationRequest& request, const RollPlan& plan,
                         .staged = request.staged,
                         .parent = request.parent,
                         .request_digest = request.digest,
-                        .subject = request.subject};
+                        .subject = request.subject,
+                        .clients = {.accepted = request.accepted_errors},
+                        .rest = request.rest};
     if (operation.staged) {
         add_goal_nodes(operation, view);
     }

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "common/base/result.hpp"
+#include "coordinator/guard/effect.hpp"
 #include "coordinator/model/cluster_view.hpp"
 #include "coordinator/operations/operation.hpp"
 #include "coordinator/plan/changes/migration.hpp"
@@ -32,12 +33,15 @@ struct OperationRequest {
     std::string digest = {};  // of the request's body, if it has a key
     bool accepts_scale = false;
     bool accepts_metadata_changes = false;
-    bool accepts_irreversible = false;
+    guard::Consent consent = {};
     std::string warning = {};  // for the operation's history
     bool is_session = false;   // A browser session asks for it.
     // Whoever asks finds its operation again by this, so that the reason is only for people.
     std::string subject = {};
     std::vector<std::string> reset_keys = {};
+    bool is_file = false;  // It applies a whole cluster.yaml, and so is no consent to a scaling.
+    RestOfFile rest = {};
+    ErrorKeys accepted_errors = {};
 };
 
 // Whether it is unfinished and can block other operations.

@@ -222,6 +222,18 @@ Result<ClientCheck> read_client_check(const JsonView& view) {
     return check;
 }
 
+Result<RestOfFile> read_rest(const JsonView& view) {
+    TRY(const auto accepted, view.strings("accepted"));
+    RestOfFile rest{.accepted = {accepted.begin(), accepted.end()}};
+    TRY(rest.configuration, view.string("configuration"));
+    TRY(rest.has_declarations, view.boolean_or("has_declarations", false));
+    if (view.has("declarations")) {
+        TRY(rest.declarations, view.string("declarations"));
+    }
+    TRY(rest.replaced, view.string("replaced"));
+    return rest;
+}
+
 // At first, only the reason told what the coordinator had started an operation for. Every
 // journal and backup is read through here, and the next write stores the subject.
 void migrate_subject(Operation& operation) {
@@ -284,6 +296,13 @@ Json::Value to_json_value(const Operation& operation) {
     }
     if (operation.clients != ClientCheck{}) {
         put_client_check(operation.clients, out["client_check"]);
+    }
+    if (const auto& rest = operation.rest; rest != RestOfFile{}) {
+        out["rest"] = json_object({{"configuration", rest.configuration},
+                                   {"accepted", json_array(rest.accepted)},
+                                   {"has_declarations", rest.has_declarations},
+                                   {"declarations", or_null(rest.declarations)},
+                                   {"replaced", rest.replaced}});
     }
     if (!operation.subject.empty()) {
         out["subject"] = operation.subject;
@@ -355,6 +374,10 @@ Result<Operation> read_operation(std::string_view json) {
     if (view.has("client_check")) {
         TRY(const auto check, view.object("client_check"));
         TRY(operation.clients, read_client_check(check));
+    }
+    if (view.has("rest")) {
+        TRY(const auto rest, view.object("rest"));
+        TRY(operation.rest, read_rest(rest));
     }
     TRY(operation.subject, view.string_or("subject", ""));
     migrate_subject(operation);

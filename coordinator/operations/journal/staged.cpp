@@ -63,6 +63,7 @@ Result<Goal> read_goal(const Json::Value& operation) {
     TRY(goal.rebalance, view.boolean_or("rebalance", true));
     TRY(goal.throttle, view.integer_or("throttle", 0));
     TRY(goal.step, view.string_or("step", ""));
+    TRY(goal.configures, view.boolean_or("configures", false));
     TRY(goal.allow_unavailable, view.boolean_or("allow_unavailable", false));
     TRY(goal.nodes, view.strings("nodes"));
     TRY(goal.also_lost, view.strings("also_lost"));
@@ -135,6 +136,9 @@ Json::Value to_json_value(const Goal& goal) {
     out["throttle"] = Json::Int64{goal.throttle};
     out["step"] = goal.step;
     out["allow_unavailable"] = goal.allow_unavailable;
+    if (goal.configures) {
+        out["configures"] = true;
+    }
     out["nodes"] = text_array(goal.nodes);
     out["also_lost"] = text_array(goal.also_lost);
     out["accepted_loss"] = text_array(goal.accepted_loss);

@@ -66,6 +66,7 @@ struct Goal {
     RecoveryGoal recovery = {};
     std::string partition = {};  // Its replica on the only node is replaced.
     std::string host = {};       // It is in maintenance, which stops `nodes`.
+    bool configures = false;     // A scaling also applies RestOfFile::configuration.
 
     bool operator==(const Goal&) const = default;
 };

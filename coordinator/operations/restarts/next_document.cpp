@@ -48,12 +48,9 @@ bool all_run_by_this_one(Operation& operation, const Situation& now, Step& step)
     return all;
 }
 
-bool waits_for_acls(const NewDocument& document, const Situation& now, Step& step) {
-    if (!now.view.own.awaits_acls) {
-        return false;
-    }
-    const auto present = document::read_accepted(document.text, "");
-    const auto next = document::read_accepted(document.later.front().text, "");
+bool waits_for_acls(const std::string& from, const std::string& to, Step& step) {
+    const auto present = document::read_accepted(from, "");
+    const auto next = document::read_accepted(to, "");
     if (!present || !next || !begins_to_deny(*present, *next)) {
         return false;
     }
@@ -88,6 +85,16 @@ DocumentStep make_step(const document::Document& document, std::string what,
 }
 
 }  // namespace
+
+bool waits_for_declarations(const Operation& operation, const Situation& now, Step& step) {
+    const auto& rest = operation.rest;
+    const auto& document = operation.work.document;
+    return rest.has_declarations && (rest.declarations || now.view.own.awaits_acls) &&
+           document.step == 1 &&
+           std::ranges::count(operation.nodes, Turn::waiting, &OperationNode::turn) ==
+               std::ssize(operation.nodes) &&
+           waits_for_acls(document.before, document.text, step);
+}
 
 std::vector<DocumentStep> plan_documents(const document::Document& present,
                                          const document::Document& wanted, const ClusterView& view,
@@ -162,7 +169,9 @@ std::string step_in_words(const NewDocument& document) {
 
 void begin_next_document(Operation& operation, const Situation& now, Step& step) {
     if (!all_run_by_this_one(operation, now, step) ||
-        waits_for_acls(operation.work.document, now, step)) {
+        (now.view.own.awaits_acls &&
+         waits_for_acls(operation.work.document.text, operation.work.document.later.front().text,
+                        step))) {
         return;
     }
     auto& document = operation.work.document;

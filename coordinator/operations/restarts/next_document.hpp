@@ -33,4 +33,7 @@ void set_steps(Work& work, const document::Document& present, std::vector<Docume
 void set_phases(Work& work, const document::Document& present, const MigrationPlan& plan,
                 const ClusterView& view);
 
+// No broker begins to deny requests before the ACLs of the same file exist.
+bool waits_for_declarations(const Operation& operation, const Situation& now, Step& step);
+
 }  // namespace ballast::coordinator

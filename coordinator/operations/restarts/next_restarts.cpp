@@ -11,6 +11,7 @@
 #include "coordinator/operations/kinds.hpp"
 #include "coordinator/operations/leaders/handover.hpp"
 #include "coordinator/operations/leaders/leaders_return.hpp"
+#include "coordinator/operations/restarts/next_document.hpp"
 #include "coordinator/operations/restarts/repair_starts.hpp"
 #include "coordinator/plan/changes/controller_switch.hpp"
 #include "coordinator/plan/evidence.hpp"
@@ -135,6 +136,9 @@ bool have_leaders_returned(const Operation& operation, const RestartParts& parts
 
 std::optional<Batch> next_restarts(Operation& operation, const RestartParts& parts,
                                    const Situation& now, Step& step) {
+    if (waits_for_declarations(operation, now, step)) {
+        return std::nullopt;
+    }
     auto blocker = just_gone_silent(now.view);
     if (!blocker && waits_for_restarted_node(operation, now, step)) {
         return std::nullopt;

@@ -112,6 +112,16 @@ bool is_upgrade_to_kafka_4(const document::Document& from, const document::Docum
            !document::knows_zookeeper(to.kafka.version);
 }
 
+std::vector<std::string> listeners_with_old_clients(std::span<const ConnectedClient> connected) {
+    std::set<std::string> listeners;
+    for (const auto& client : connected) {
+        if (fails_scram(client)) {
+            listeners.insert(client.listener);
+        }
+    }
+    return {listeners.begin(), listeners.end()};
+}
+
 std::vector<std::string> clients_cut_off_by(const document::Document& to,
                                             std::span<const ConnectedClient> connected,
                                             std::span<const DeprecatedRequest> requests) {

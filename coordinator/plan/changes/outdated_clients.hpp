@@ -17,4 +17,7 @@ std::vector<std::string> clients_cut_off_by(const document::Document& to,
                                             std::span<const ConnectedClient> connected,
                                             std::span<const DeprecatedRequest> requests);
 
+// Kafka 4 rejects the SCRAM logins of some clients of these listeners.
+std::vector<std::string> listeners_with_old_clients(std::span<const ConnectedClient> connected);
+
 }  // namespace ballast::coordinator

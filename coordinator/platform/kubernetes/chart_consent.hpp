@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "common/base/risk.hpp"
 #include "coordinator/operations/journal/operation_book.hpp"
 #include "coordinator/plan/changes/document_change.hpp"
 
@@ -22,22 +23,16 @@ struct ChartOrigin {
     std::string journal = {};
 };
 
-enum class ChartRisk : std::uint8_t {
-    loss,
-    less_security,
-    unavailable,
-    client_errors,
-    irreversible
-};
-using ChartRisks = std::set<ChartRisk>;
+using Risks = std::set<Risk>;
 
-// Empty if no consent overcomes this refusal.
-std::optional<ChartRisk> risk_of_refusal(const Error& refusal);
+// The consents that overcome this refusal together. It is empty if none do.
+Risks risks_of_refusal(const Error& refusal);
+
 // A restart is NOT_SAFE for many reasons. If accepting the downtime overcomes all of them, this
 // gives the refusal the code of that risk.
 Result<Operation> with_downtime_code(Result<Operation> begun, const ClusterView& view);
 // The risks that follow from the two configurations alone.
-ChartRisks foreseen_risks(const DocumentChange& change);
+Risks foreseen_risks(const DocumentChange& change);
 
 // Nothing records that a code was used. A code depends on the number of the last operation of its
 // kind instead, so the operation that it starts ends it.
@@ -45,24 +40,21 @@ class ChartConsent {
   public:
     // `kind` is apply or scale, and `change` lists the differences.
     ChartConsent(const ChartOrigin& origin, const OperationBook& book, OperationKind kind,
-                 const std::string& change, ChartRisks foreseen = {});
+                 const std::string& change, Risks foreseen = {});
 
-    bool covers(ChartRisk risk) const { return given_.contains(risk); }
+    bool covers(Risk risk) const { return given_.contains(risk); }
     // One of the foreseen risks that has no code.
-    std::optional<ChartRisk> missing() const;
+    std::optional<Risk> missing() const;
     OperationRequest granted(OperationRequest request) const;
-    // Says how to accept this risk, and with it the foreseen ones and those that are accepted.
-    std::string advice(ChartRisk risk) const;
+    // Says how to accept these risks, and with them the foreseen ones and those that are accepted.
+    std::string advice(const Risks& risks) const;
 
   private:
     std::string subject_;
-    ChartRisks foreseen_;
-    ChartRisks given_;
+    Risks foreseen_;
+    Risks given_;
 
-    std::string code(ChartRisk risk) const;
+    std::string code(Risk risk) const;
 };
-
-// What the change does, such as "weakens security".
-std::string_view harm_of(ChartRisk risk);
 
 }  // namespace ballast::coordinator

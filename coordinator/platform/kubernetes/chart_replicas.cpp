@@ -152,7 +152,7 @@ net::awaitable<std::vector<Notice>> ChartReplicas::look(PodKeeper& keeper,
         fmt::format("{}-{}-{}", splits ? "split" : "scale", to_string(*differs), origin.version);
     const ChartConsent consent(
         origin, coordinator.book(), OperationKind::scale, change,
-        splits && is_combined(present) ? ChartRisks{ChartRisk::irreversible} : ChartRisks{});
+        splits && is_combined(present) ? Risks{Risk::irreversible} : Risks{});
     if (auto waits = wait_for(window_, change, SystemClock().wall(), &consent)) {
         notice_ = std::move(waits);
     } else if (throttle_.allows(key, SystemClock().steady())) {
@@ -162,7 +162,7 @@ net::awaitable<std::vector<Notice>> ChartReplicas::look(PodKeeper& keeper,
         }
         notice_ = judge_wish(begun, change, SystemClock().wall(), consent);
         if (notice_ && splits && is_splitting(present) &&
-            (begun || !risk_of_refusal(begun.error()))) {
+            (begun || risks_of_refusal(begun.error()).empty())) {
             notice_->next_step =
                 fmt::format("run `ballast scale controllers {}` in the coordinator's pod", wanted);
         }

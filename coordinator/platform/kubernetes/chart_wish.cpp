@@ -95,11 +95,12 @@ std::optional<Notice> judge_wish(const Result<Operation>& begun, const std::stri
         if (error.code == "OPERATION_ACTIVE") {
             return std::nullopt;  // its turn comes
         }
-        if (const auto risk = risk_of_refusal(error); risk && !consent.covers(*risk)) {
+        if (const auto risks = risks_of_refusal(error);
+            !std::ranges::all_of(risks, [&](Risk risk) { return consent.covers(risk); })) {
             // Replicas that are out of sync may catch up.
-            return not_applied(differences, "because " + error.message, consent.advice(*risk),
-                               risk == ChartRisk::unavailable ? Notice::Outlook::retried
-                                                              : Notice::Outlook::refused);
+            return not_applied(differences, "because " + error.message, consent.advice(risks),
+                               risks == Risks{Risk::unavailable} ? Notice::Outlook::retried
+                                                                 : Notice::Outlook::refused);
         }
         if (error.code == "NOT_WHILE_IT_RUNS") {  // its words are for who has `ballast down`
             return not_applied(differences,
@@ -120,7 +121,7 @@ std::optional<Notice> judge_wish(const Result<Operation>& begun, const std::stri
         return not_applied(
             differences,
             fmt::format("because {} made clients fail ({})", begun->id, begun->message),
-            consent.advice(ChartRisk::client_errors) + "; otherwise " + kTakeBack,
+            consent.advice({Risk::client_errors}) + "; otherwise " + kTakeBack,
             is_over(begun->state) ? Notice::Outlook::refused : Notice::Outlook::retried);
     }
     if (is_under_way(*begun, now)) {
@@ -139,8 +140,8 @@ std::optional<Notice> wait_for(const std::optional<TimeWindow>& window,
         return std::nullopt;
     }
     if (const auto risk = consent == nullptr ? std::nullopt : consent->missing()) {
-        return not_applied(differences, fmt::format("because this change {}", harm_of(*risk)),
-                           consent->advice(*risk));
+        return not_applied(differences, fmt::format("because this change {}", row_of(*risk).harm),
+                           consent->advice({*risk}));
     }
     return not_applied(
         differences, fmt::format("until the maintenance window {} UTC", window->text()),
@@ -205,7 +206,7 @@ net::awaitable<std::optional<Notice>> ChartWish::look(document::Document present
         co_return waits;
     }
     if (has_begun && last->code == kClientErrors && last->state == OperationState::halted) {
-        if (!consent.covers(ChartRisk::client_errors)) {
+        if (!consent.covers(Risk::client_errors)) {
             co_return judge_wish(*last, differences, clock.wall(), consent);
         }
         co_await coordinator.cancel(last->id);  // The next look starts it again with the consent.
@@ -225,7 +226,7 @@ net::awaitable<std::optional<Notice>> ChartWish::look(document::Document present
     if (!begun && begun.error().kind == ErrorKind::refused && !knew_cluster) {
         begun = fail(ErrorKind::refused, begun.error().message, "NOT_KNOWN");
     }
-    const bool asks_again = has_begun && !begun && risk_of_refusal(begun.error());
+    const bool asks_again = has_begun && !begun && !risks_of_refusal(begun.error()).empty();
     notice_ =
         asks_again ? std::nullopt : judge_wish(begun, differences, clock.wall(), consent_now());
     if (!begun && begun.error().code == "NOT_KNOWN") {

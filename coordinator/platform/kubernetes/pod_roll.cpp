@@ -187,15 +187,14 @@ PodRollStep begin_roll(const PodRollFacts& facts) {
     if (!is_safe && plan_roll(facts.view, options).refused.empty()) {
         const ChartConsent consent(facts.origin, facts.book, OperationKind::roll,
                                    templates_of(facts.objects));
-        if (!consent.covers(ChartRisk::unavailable)) {
+        if (!consent.covers(Risk::unavailable)) {
             if (const auto rest = without_refused_roles(facts, plan);
                 !rest.outdated.empty() && rest.outdated != facts.outdated) {
                 return begin_roll(rest);
             }
             return report_outdated(
                 facts, ", and replacing them causes downtime: " + plan.refused.front().message,
-                consent.advice(ChartRisk::unavailable) +
-                    "; or run `ballast roll --allow-unavailable`",
+                consent.advice({Risk::unavailable}) + "; or run `ballast roll --allow-unavailable`",
                 none);
         }
         is_safe = true;

@@ -1,5 +1,4 @@
 #include "coordinator/reconcile/actions/action.hpp"
-#include "coordinator/contract/codec.hpp"
 
 #include <fmt/format.h>
 
@@ -7,28 +6,28 @@
 #include <array>
 #include <utility>
 
+#include "common/base/advice.hpp"
+#include "coordinator/reconcile/reconcile.hpp"
+
 namespace ballast::coordinator {
 namespace {
 
 template <class Request>
-Result<PreparedGoal> prepare_from_json(const ActionContext& context, const Json::Value& json) {
-    TRY(const auto request, contract::Codec<Request>::read(json));
-    TRY(auto prepared, prepare(context, request));
-    return PreparedGoal{std::move(prepared.goal),
-                        contract::Codec<Request>::write_details(std::move(prepared.details)),
-                        std::move(prepared.refusal)};
+Result<Prepared> prepare_from_json(const ActionContext& context, const Json::Value& json) {
+    TRY(const auto request, api::read_request<Request>(json));
+    return prepare(context, request);
 }
 
 struct KindActions {
     OperationKind kind;
-    Result<PreparedGoal> (*prepare)(const ActionContext&, const Json::Value&);
+    Result<Prepared> (*prepare)(const ActionContext&, const Json::Value&);
     decltype(&member_actions) actions;
 };
 
 constexpr std::array kKindActions{
 #define BALLAST_KIND(...)
 #define BALLAST_STAGED_KIND(kind, stages, cancel, Request, actions, ...) \
-    KindActions{OperationKind::kind, prepare_from_json<contract::Request>, actions},
+    KindActions{OperationKind::kind, prepare_from_json<api::Request>, actions},
 #include "coordinator/operations/kinds.def"
 };
 
@@ -60,12 +59,29 @@ Result<ActionReport> run_action(const ActionContext& context, const Operation& o
     return fail(ErrorKind::internal, fmt::format("there is no action {}", action.name));
 }
 
-Result<PreparedGoal> prepare_goal(OperationKind kind, const ActionContext& context,
-                                  const Json::Value& request) {
+api::StagedPlan plan_message(OperationKind kind, const Prepared& prepared) {
+    const auto& [goal, details, refusal] = prepared;
+    api::StagedPlan plan{.goal = api::read<api::Goal>(to_json_value(goal)).value_or(api::Goal()),
+                         .details = details};
+    if (refusal) {
+        plan.refusal =
+            api::StagedPlanRefusal{.option = advised_member(*refusal),
+                                   .code = refusal->code.empty() ? "REFUSED" : refusal->code,
+                                   .message = refusal->message};
+        return plan;
+    }
+    for (const auto& stage : stages_of(kind, goal)) {
+        plan.stages.push_back({std::string(stage.name), std::string(stage.summary)});
+    }
+    return plan;
+}
+
+Result<Prepared> prepare_goal(OperationKind kind, const ActionContext& context,
+                              const Json::Value& request) {
     auto prepared =
         std::ranges::find(kKindActions, kind, &KindActions::kind)->prepare(context, request);
     if (!prepared && prepared.error().kind == ErrorKind::refused) {
-        return PreparedGoal{.goal = {}, .details = Json::objectValue, .refusal = prepared.error()};
+        return Prepared{.goal = {}, .refusal = prepared.error()};
     }
     return prepared;
 }

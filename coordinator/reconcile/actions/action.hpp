@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "coordinator/admin/admin_cluster.hpp"
-#include "coordinator/contract/requests.hpp"
 #include "coordinator/operations/order.hpp"
 #include "coordinator/platform/node_platform.hpp"
 #include "coordinator/reconcile/stage.hpp"
@@ -38,26 +37,26 @@ Result<ActionReport> run_action(const ActionContext& context, const Operation& o
                                 const Action& action);
 
 // What a request would do. It is also the answer of a dry run, so preparing changes nothing.
-template <class Details>
 struct Prepared {
     Goal goal;
-    Details details = {};               // for the caller, also if it is refused
+    api::PlanDetails details = {};      // for the caller, also if it is refused
     std::optional<Error> refusal = {};  // NOTHING_TO_DO if the cluster is as desired
 };
-template <class Request>
-using PreparedFor = Prepared<typename Request::Details>;
-using PreparedGoal = Prepared<Json::Value>;
-// `request` has only the members of this kind of operation. Errors: invalid, and those of the
+
+// It has the goal, the details, and the stages or the refusal. Pure.
+api::StagedPlan plan_message(OperationKind kind, const Prepared& prepared);
+
+// `request` is in the schema of this kind of operation. Errors: invalid, and those of the
 // agents. An error of the kind `refused` is the same as a refusal without details.
-Result<PreparedGoal> prepare_goal(OperationKind kind, const ActionContext& context,
-                                  const Json::Value& request);
+Result<Prepared> prepare_goal(OperationKind kind, const ActionContext& context,
+                              const Json::Value& request);
 
 // Each subject defines these in its own file.
 #define BALLAST_KIND(...)
-#define BALLAST_STAGED_KIND(kind, stages, cancel, Request, actions, ...)         \
-    std::vector<ActionRow> actions();                                            \
-    Result<PreparedFor<contract::Request>> prepare(const ActionContext& context, \
-                                                   const contract::Request& request);
+#define BALLAST_STAGED_KIND(kind, stages, cancel, Request, actions, ...) \
+    std::vector<ActionRow> actions();                                    \
+    Result<Prepared> prepare(const ActionContext& context, const api::Request& request);
+#include "coordinator/contract/messages.hpp"
 #include "coordinator/operations/kinds.def"
 
 std::vector<ActionRow> cordon_actions();

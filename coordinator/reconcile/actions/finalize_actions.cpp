@@ -117,11 +117,10 @@ std::vector<ActionRow> finalize_actions() {
 }
 
 // The operation book refuses it beside any other operation, which might be a downgrade.
-Result<PreparedFor<contract::FinalizeUpgrade>> prepare(const ActionContext& context,
-                                                       const contract::FinalizeUpgrade& request) {
-    PreparedFor<contract::FinalizeUpgrade> prepared{.goal = {}};
+Result<Prepared> prepare(const ActionContext& context, const api::FinalizeUpgradeRequest& request) {
+    Prepared prepared{.goal = {}};
     auto& goal = prepared.goal;
-    goal.eligible_leaders = request.eligible_leaders.value_or(false);
+    goal.eligible_leaders = *request.eligible_leaders;
     goal.step = document::minor_version(context.document.kafka.version);
     if (const auto& attached = context.view.agentless) {
         TRY(goal.step, version_to_finalize(context.view));
@@ -137,10 +136,11 @@ Result<PreparedFor<contract::FinalizeUpgrade>> prepare(const ActionContext& cont
     }
     TRY(const auto plan, plan_features(context.cluster, goal));
     prepared.details.left_disabled = plan.left_disabled;
+    auto& changes = prepared.details.changes.edit();
     for (const auto& feature : plan.to_raise) {
-        prepared.details.changes.push_back({.key = feature.name,
-                                            .before = kafka::level_of(plan.present, feature.name),
-                                            .after = feature.level});
+        changes.push_back({.key = feature.name,
+                           .old = kafka::level_of(plan.present, feature.name),
+                           .new_ = feature.level});
     }
     if (plan.to_raise.empty()) {
         prepared.refusal = Error{ErrorKind::refused,

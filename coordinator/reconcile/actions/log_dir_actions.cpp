@@ -20,16 +20,15 @@ std::vector<ActionRow> log_dir_actions() {
     return {{kFindMetadataLog, find_metadata_log}};
 }
 
-Result<PreparedFor<contract::EmptyLogDir>> prepare(const ActionContext& /*context*/,
-                                                   const contract::EmptyLogDir& request) {
+Result<Prepared> prepare(const ActionContext& /*context*/, const api::EmptyLogDirRequest& request) {
     Goal goal;
     goal.log_dir = request.log_dir;
     if (goal.log_dir.empty()) {
         return fail(ErrorKind::invalid, "/log_dir: must name a log directory");
     }
-    goal.exclude = request.exclude.value_or(contract::Names());
-    TRY(goal.throttle, read_move_limit(request.throttle.value_or(Json::Value())));
-    return Prepared<contract::NoDetails>{.goal = std::move(goal)};
+    goal.exclude = *request.exclude;
+    TRY(goal.throttle, read_move_limit(*request.throttle));
+    return Prepared{.goal = std::move(goal)};
 }
 
 }  // namespace ballast::coordinator

@@ -100,17 +100,16 @@ std::vector<ActionRow> maintenance_actions() {
             {kElectOwnLeaders, elect_after_maintenance}};
 }
 
-Result<PreparedFor<contract::Maintenance>> prepare(const ActionContext& context,
-                                                   const contract::Maintenance& request) {
+Result<Prepared> prepare(const ActionContext& context, const api::MaintenanceRequest& request) {
     const auto& folder = context.cluster.folder;
     const auto& name = request.host;
-    const bool allow_unavailable = request.allow_unavailable.value_or(false);
+    const bool allow_unavailable = *request.allow_unavailable;
     TRY(const auto host, read_host(folder, name));
     TRY(const auto members, read_members(folder));
     TRY_VOID(operator_agents(folder));
     TRY(auto goal,
         maintenance_goal(context.view, name, members_at(members, host.address), allow_unavailable));
-    return Prepared<contract::NoDetails>{.goal = std::move(goal)};
+    return Prepared{.goal = std::move(goal)};
 }
 
 }  // namespace ballast::coordinator

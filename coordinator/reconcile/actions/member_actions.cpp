@@ -6,6 +6,7 @@
 
 #include "common/agent_api/at_once.hpp"
 #include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 #include "common/base/text.hpp"
 #include "common/document/members.hpp"
 #include "common/document/pools.hpp"
@@ -162,20 +163,22 @@ std::string controller_removal_warning(const ActionContext& context) {
                              kUnregisterByHand);
 }
 
-Result<contract::Scale::Details> scale_details(const ActionContext& context, const Goal& goal) {
-    contract::Scale::Details details;
+Result<api::PlanDetails> scale_details(const ActionContext& context, const Goal& goal) {
+    api::PlanDetails details{.warnings = api::Names(), .racks = api::TextMap()};
     const auto warning = goal.leaving.empty() ? ""
                          : goal.role == Role::controller
                              ? controller_removal_warning(context)
                              : emptied_racks_warning(context.document, context.view, goal.leaving);
     if (goal.role == Role::controller && is_combined(context.document)) {
-        details.warnings.emplace_back("the cluster cannot return to combined mode afterwards");
+        details.warnings.edit().emplace_back(
+            "the cluster cannot return to combined mode afterwards");
         if (goal.replicas < std::ssize(context.view.kafka.quorum.voters)) {
-            details.warnings.emplace_back("the new quorum is smaller and tolerates fewer failures");
+            details.warnings.edit().emplace_back(
+                "the new quorum is smaller and tolerates fewer failures");
         }
     }
     if (!warning.empty()) {
-        details.warnings.emplace_back(warning);
+        details.warnings.edit().emplace_back(warning);
     }
     if (goal.role == Role::kafka && !goal.joining.empty() && context.instances.can_scale() &&
         has_configured_racks(context.document, context.view)) {
@@ -183,7 +186,7 @@ Result<contract::Scale::Details> scale_details(const ActionContext& context, con
         for (const int id : ids_of(planned, Role::kafka)) {
             if (const auto name = fmt::format("kafka-{}", id);
                 std::ranges::count(goal.joining, name) > 0) {
-                details.racks[name] = rack_of_broker(planned, id);
+                details.racks.edit()[name] = rack_of_broker(planned, id);
             }
         }
     }
@@ -191,8 +194,7 @@ Result<contract::Scale::Details> scale_details(const ActionContext& context, con
 }
 
 // The platform may refuse, and the caller still learns which nodes the change concerns.
-template <class Details>
-Result<Prepared<Details>> checked_by_platform(const ActionContext& context, Goal goal) {
+Result<Prepared> checked_by_platform(const ActionContext& context, Goal goal) {
     for (const auto& [node, host] : goal.hosts) {
         if (std::ranges::count(goal.joining, node) == 0) {
             return fail(ErrorKind::invalid,
@@ -204,8 +206,8 @@ Result<Prepared<Details>> checked_by_platform(const ActionContext& context, Goal
     if (!checked && checked.error().kind != ErrorKind::refused) {
         return std::unexpected(checked.error());
     }
-    return Prepared<Details>{.goal = std::move(goal),
-                             .refusal = checked ? std::nullopt : std::optional(checked.error())};
+    return Prepared{.goal = std::move(goal),
+                    .refusal = checked ? std::nullopt : std::optional(checked.error())};
 }
 
 }  // namespace
@@ -235,28 +237,24 @@ std::vector<ActionRow> member_actions() {
             {kUnregisterControllers, unregister_controllers}};
 }
 
-Result<PreparedFor<contract::Scale>> prepare(const ActionContext& context,
-                                             const contract::Scale& request) {
+Result<Prepared> prepare(const ActionContext& context, const api::ScaleRequest& request) {
     Goal asked;
-    const auto& role = request.role;
-    if (!parse_role(role)) {
-        return fail(ErrorKind::invalid, "/role: must be kafka, zookeeper or controller");
-    }
-    asked.role = *parse_role(role);
-    asked.replicas = request.replicas;
-    asked.leaving = request.remove.value_or(contract::Names());
-    asked.purge = request.purge.value_or(false);
+    TRY(asked.role, parse_role(request.role));
+    asked.replicas = static_cast<int>(request.replicas);
+    asked.leaving = *request.remove;
+    asked.purge = *request.purge;
     if (asked.purge && context.instances.control == NodeControl::chart) {
         return fail(ErrorKind::refused,
                     "in Kubernetes, the coordinator cannot delete volume claims; scale in without "
                     "--purge, then run `kubectl delete pvc` for the removed pods");
     }
-    asked.rebalance = request.rebalance.value_or(true);
-    asked.allow_unavailable = request.allow_unavailable.value_or(false);
-    TRY(asked.throttle, read_move_limit(request.throttle.value_or(Json::Value())));
-    asked.hosts = request.hosts.value_or(contract::NodeHosts());
-    if (request.pools) {
-        TRY(asked.pools.emplace().after, document::parse_pools(to_json(*request.pools)));
+    asked.rebalance = *request.rebalance;
+    asked.allow_unavailable = *request.allow_unavailable;
+    TRY(asked.throttle, read_move_limit(*request.throttle));
+    asked.hosts = *request.hosts;
+    if (request.pools.is_set()) {
+        TRY(asked.pools.emplace().after,
+            document::parse_pools(to_json(json_array(*request.pools))));
     } else if (asked.role == Role::kafka && asked.leaving.empty()) {
         // The chart's own number of brokers stands for its pools, which continues a cancelled move.
         if (auto chart = context.platform.brokers_of_chart();
@@ -275,27 +273,26 @@ Result<PreparedFor<contract::Scale>> prepare(const ActionContext& context,
         TRY_VOID(check_kafka_can_split(context));
     }
     goal.cordoned = brokers_to_cordon(context, goal.leaving);
-    TRY(auto prepared, checked_by_platform<contract::Scale::Details>(context, std::move(goal)));
+    TRY(auto prepared, checked_by_platform(context, std::move(goal)));
     if (!prepared.refusal) {
         TRY(prepared.details, scale_details(context, prepared.goal));
-        if (request.is_remove_null && !prepared.goal.leaving.empty()) {
-            prepared.details.warnings.emplace_back(default_removal_warning(prepared.goal));
+        if (request.remove.is_null() && !prepared.goal.leaving.empty()) {
+            prepared.details.warnings.edit().emplace_back(default_removal_warning(prepared.goal));
         }
     }
     return prepared;
 }
 
-Result<PreparedFor<contract::KraftMigration>> prepare(const ActionContext& context,
-                                                      const contract::KraftMigration& request) {
+Result<Prepared> prepare(const ActionContext& context, const api::KraftMigrationRequest& request) {
     Goal asked;
     asked.step = request.goal;
-    asked.allow_unavailable = request.allow_unavailable.value_or(false);
-    asked.hosts = request.hosts.value_or(contract::NodeHosts());
+    asked.allow_unavailable = *request.allow_unavailable;
+    asked.hosts = *request.hosts;
     TRY(auto goal,
         migration_goal(std::move(asked), context.document, context.view, context.instances));
     const bool adds_members = goal.replicas > goal.replicas_before;
-    return adds_members ? checked_by_platform<contract::NoDetails>(context, std::move(goal))
-                        : Prepared<contract::NoDetails>{.goal = std::move(goal)};
+    return adds_members ? checked_by_platform(context, std::move(goal))
+                        : Prepared{.goal = std::move(goal)};
 }
 
 }  // namespace ballast::coordinator

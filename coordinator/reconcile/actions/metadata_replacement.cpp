@@ -46,8 +46,7 @@ Result<void> check_metadata_can_be_copied(const ClusterView& view, const std::st
         "NOT_SAFE");
 }
 
-void settle_newer_records(const LossConsent& consent,
-                          PreparedFor<contract::ReplaceNode>& prepared) {
+void settle_newer_records(const LossConsent& consent, Prepared& prepared) {
     auto& [goal, details, refusal] = prepared;
     const auto& node = goal.nodes.front();
     const auto effects =
@@ -72,8 +71,7 @@ void settle_newer_records(const LossConsent& consent,
 }  // namespace
 
 Result<bool> plan_metadata_replacement(const ActionContext& context, const NodeIdentity& node,
-                                       bool votes, const LossConsent& consent,
-                                       PreparedFor<contract::ReplaceNode>& prepared) {
+                                       bool votes, const LossConsent& consent, Prepared& prepared) {
     const auto found = ask_metadata_damage(context, node, {}).value_or(Json::objectValue);
     TRY(const auto file, JsonView(found).string_or("file", ""));
     const auto missed = agent_api::read_log_position(found["missed_recovery"]);

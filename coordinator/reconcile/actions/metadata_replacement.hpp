@@ -15,8 +15,7 @@ struct LossConsent {
 
 // Returns false if the node's metadata log can stay. Errors: refused (NOT_SAFE).
 Result<bool> plan_metadata_replacement(const ActionContext& context, const NodeIdentity& node,
-                                       bool votes, const LossConsent& consent,
-                                       PreparedFor<contract::ReplaceNode>& prepared);
+                                       bool votes, const LossConsent& consent, Prepared& prepared);
 
 Result<ActionReport> move_metadata_aside(const ActionContext& context, const Operation& operation,
                                          const Action& action);

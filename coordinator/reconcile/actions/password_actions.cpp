@@ -91,10 +91,9 @@ std::vector<ActionRow> password_actions() {
             {kFindOutdatedPasswords, find_outdated_passwords}};
 }
 
-Result<PreparedFor<contract::RotatePassword>> prepare(const ActionContext& context,
-                                                      const contract::RotatePassword& request) {
+Result<Prepared> prepare(const ActionContext& context, const api::RotatePasswordRequest& request) {
     Goal goal;
-    goal.allow_unavailable = request.allow_unavailable.value_or(false);
+    goal.allow_unavailable = *request.allow_unavailable;
     if (!context.instances.can_scale()) {
         return fail(ErrorKind::refused,
                     "cannot send a new password to hosts that have not joined the cluster; run "
@@ -126,7 +125,7 @@ Result<PreparedFor<contract::RotatePassword>> prepare(const ActionContext& conte
                         refused.front().message,
                     refused.front().unknown ? "NOT_KNOWN" : "NOT_SAFE");
     }
-    return Prepared<contract::NoDetails>{.goal = std::move(goal)};
+    return Prepared{.goal = std::move(goal)};
 }
 
 }  // namespace ballast::coordinator

@@ -8,6 +8,7 @@
 #include "common/agent_api/at_once.hpp"
 #include "common/agent_api/stop_purpose.hpp"
 #include "common/agent_api/symptoms.hpp"
+#include "common/base/collect.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "common/http/target.hpp"
@@ -310,10 +311,10 @@ Result<ActionReport> find_stranded_brokers(const ActionContext& context, const O
                                      join(stranded, " "))};
 }
 
-std::vector<contract::MetadataCopy> describe_copies(const LogSurvey& survey) {
-    std::vector<contract::MetadataCopy> copies;
+std::vector<api::MetadataCopy> describe_copies(const LogSurvey& survey) {
+    std::vector<api::MetadataCopy> copies;
     for (const auto& node : survey) {
-        auto& copy = copies.emplace_back(contract::MetadataCopy{.node = node.node});
+        auto& copy = copies.emplace_back(api::MetadataCopy{.node = node.node});
         if (!node.log) {
             copy.problem = node.log.error().message;
             continue;
@@ -372,11 +373,10 @@ Result<void> check_leader_listener(const ActionContext& context, const std::stri
                 "NO_CONTROLLER");
 }
 
-Result<void> describe_recovery(const ActionContext& context,
-                               PreparedFor<contract::RecoverQuorum>& prepared) {
+Result<void> describe_recovery(const ActionContext& context, Prepared& prepared) {
     auto& [goal, details, refusal] = prepared;
     const auto survey = survey_metadata_logs(context);
-    details.copies = describe_copies(survey);
+    details.copies = to_vector(describe_copies(survey), api::write<api::MetadataCopy>);
     TRY_VOID(check_surveyed_nodes(context.view, survey));
     TRY(goal, plan_recovery(survey));
     TRY_VOID(check_leader_listener(context, goal.recovery.leader));
@@ -408,12 +408,11 @@ std::vector<ActionRow> recovery_actions() {
             {kResumeControllers, start_controllers}};
 }
 
-Result<PreparedFor<contract::RecoverQuorum>> prepare(const ActionContext& context,
-                                                     const contract::RecoverQuorum& request) {
-    const auto named = request.lost.value_or(contract::Names());
-    const auto loss_id = request.loss_id.value_or("");
+Result<Prepared> prepare(const ActionContext& context, const api::RecoverQuorumRequest& request) {
+    const auto named = *request.lost;
+    const auto loss_id = *request.loss_id;
     TRY_VOID(check_recoverable(context.view, context.document));
-    PreparedFor<contract::RecoverQuorum> prepared;
+    Prepared prepared;
     auto checked = describe_recovery(context, prepared);
     if (checked) {
         checked = check_recovery_consent(prepared.goal, named, loss_id);

@@ -309,7 +309,7 @@ std::string accepting_command(const std::string& node, const std::vector<std::st
 
 // Adds the loss to the details, and then either accepts it in the goal or refuses it.
 Result<void> settle_loss(const ActionContext& context, const LostReplicas& lost,
-                         const LossConsent& consent, PreparedFor<contract::ReplaceNode>& prepared) {
+                         const LossConsent& consent, Prepared& prepared) {
     auto& [goal, details, refusal] = prepared;
     const auto& node = goal.nodes.front();
     auto names = partitions_losing_records(lost);
@@ -329,7 +329,7 @@ Result<void> settle_loss(const ActionContext& context, const LostReplicas& lost,
             ErrorKind::refused,
             "records would be lost; restore the broker's disk if you can, or accept the loss");
     }
-    if (!consent.loss_id.empty() && details.loss_id != consent.loss_id) {
+    if (!consent.loss_id.empty() && *details.loss_id != consent.loss_id) {
         return fail(ErrorKind::refused,
                     fmt::format("the partitions that would lose records have changed since the "
                                 "loss was confirmed; run `ballast node replace {}` to review them",
@@ -377,16 +377,15 @@ std::vector<ActionRow> replace_actions() {
             {kRemoveOwnVote, change_own_vote}};
 }
 
-Result<PreparedFor<contract::ReplaceNode>> prepare(const ActionContext& context,
-                                                   const contract::ReplaceNode& request) {
+Result<Prepared> prepare(const ActionContext& context, const api::ReplaceNodeRequest& request) {
     constexpr std::size_t kMostAlsoLost = 1000;
     LossConsent consent;
-    consent.is_given = request.accept_loss.value_or(false);
-    consent.loss_id = request.loss_id.value_or("");
+    consent.is_given = *request.accept_loss;
+    consent.loss_id = *request.loss_id;
     const auto& name = request.node;
-    PreparedFor<contract::ReplaceNode> prepared{.goal = {.nodes = {name}}};
+    Prepared prepared{.goal = {.nodes = {name}}};
     auto& goal = prepared.goal;
-    goal.also_lost = request.also_lost.value_or(contract::Names());
+    goal.also_lost = *request.also_lost;
     if (goal.also_lost.size() > kMostAlsoLost) {
         return fail(ErrorKind::invalid,
                     fmt::format("/also_lost: must name at most {} brokers", kMostAlsoLost));

@@ -229,20 +229,19 @@ std::vector<ActionRow> replica_actions() {
             {kEndSetAside, ask_to_set_aside}};
 }
 
-Result<PreparedFor<contract::ReplaceReplica>> prepare(const ActionContext& context,
-                                                      const contract::ReplaceReplica& request) {
+Result<Prepared> prepare(const ActionContext& context, const api::ReplaceReplicaRequest& request) {
     const auto& name = request.node;
-    PreparedFor<contract::ReplaceReplica> prepared{.goal = {.nodes = {name}}};
+    Prepared prepared{.goal = {.nodes = {name}}};
     auto& goal = prepared.goal;
     goal.partition = request.partition;
-    goal.allow_unavailable = request.allow_unavailable.value_or(false);
+    goal.allow_unavailable = *request.allow_unavailable;
     TRY(const auto replica, find_replaced_replica(goal, context.view));
     const auto* const node = find_node(context.view, name);
     if (node == nullptr || !is_fresh(context.view, node->heard)) {
         return fail(ErrorKind::refused, "the agent of " + name + " is not responding", "NOT_KNOWN");
     }
     const auto read = continue_reading(context, goal, replica, Json::objectValue);
-    prepared.details.copies = read.notes;
+    prepared.details.copies = std::vector<Json::Value>(read.notes.begin(), read.notes.end());
     if (read.items.empty()) {
         prepared.refusal = Error{ErrorKind::refused, no_sound_copy(goal), kNoSoundCopy};
         return prepared;

@@ -132,7 +132,7 @@ Result<void> check_pods_can_be_replaced(const ActionContext& context, const Goal
                   "allow_unavailable"));
 }
 
-Result<Prepared<contract::NoDetails>> checked_rotation(const ActionContext& context, Goal goal) {
+Result<Prepared> checked_rotation(const ActionContext& context, Goal goal) {
     const auto& folder = context.cluster.folder;
     TRY([[maybe_unused]] const auto signer, signing_authority(folder));
     if (is_host_installation(folder) && !context.instances.is_managed()) {
@@ -146,9 +146,8 @@ Result<Prepared<contract::NoDetails>> checked_rotation(const ActionContext& cont
     if (!checked && checked.error().kind != ErrorKind::refused) {
         return std::unexpected(checked.error());
     }
-    return Prepared<contract::NoDetails>{
-        .goal = std::move(goal),
-        .refusal = checked ? std::nullopt : std::optional(checked.error())};
+    return Prepared{.goal = std::move(goal),
+                    .refusal = checked ? std::nullopt : std::optional(checked.error())};
 }
 
 }  // namespace
@@ -161,11 +160,11 @@ std::vector<ActionRow> rotation_actions() {
         {kAwaitAnsweringPorts, await_ports}};
 }
 
-Result<PreparedFor<contract::RotateCertificates>> prepare(
-    const ActionContext& context, const contract::RotateCertificates& request) {
+Result<Prepared> prepare(const ActionContext& context,
+                         const api::RotateCertificatesRequest& request) {
     Goal goal;
-    goal.allow_unavailable = request.allow_unavailable.value_or(false);
-    const auto names = request.nodes.value_or(contract::Names());
+    goal.allow_unavailable = *request.allow_unavailable;
+    const auto names = *request.nodes;
     TRY(const auto nodes, choose_nodes(context.cluster.nodes, names));
     for (const auto& node : nodes) {
         goal.nodes.push_back(node.name);
@@ -173,15 +172,11 @@ Result<PreparedFor<contract::RotateCertificates>> prepare(
     return checked_rotation(context, std::move(goal));
 }
 
-Result<PreparedFor<contract::RotateCa>> prepare(const ActionContext& context,
-                                                const contract::RotateCa& request) {
+Result<Prepared> prepare(const ActionContext& context, const api::RotateCaRequest& request) {
     Goal goal;
     goal.step = to_string(next_authority_step(context.cluster.folder));
-    goal.allow_unavailable = request.allow_unavailable.value_or(false);
-    const auto expected = request.step.value_or(goal.step);
-    if (!parse_authority_step(expected)) {
-        return fail(ErrorKind::invalid, "/step: must be trust, sign or forget");
-    }
+    goal.allow_unavailable = *request.allow_unavailable;
+    const auto expected = request.step.optional().value_or(goal.step);
     if (expected != goal.step) {
         return fail(ErrorKind::refused,
                     fmt::format("the next step of the CA rotation is {}, not {}; `ballast "

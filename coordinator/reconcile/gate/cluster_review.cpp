@@ -9,17 +9,25 @@
 #include <set>
 
 #include "common/base/collect.hpp"
+#include "common/base/files.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/document/config_conflicts.hpp"
+#include "common/document/listeners.hpp"
 #include "common/kafka/acls.hpp"
 #include "common/kafka/canary_topic_name.hpp"
 #include "common/kafka/exchange.hpp"
+#include "coordinator/admin/declared/declared_values.hpp"
+#include "coordinator/admin/users/user_directory.hpp"
 #include "coordinator/agents/broker_channel.hpp"
 #include "coordinator/agents/client_software.hpp"
 #include "coordinator/agents/version_facts.hpp"
+#include "coordinator/guard/acl_checks.hpp"
+#include "coordinator/plan/changes/client_effects.hpp"
 #include "coordinator/plan/changes/security_change.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/reconcile/gate/version_change.hpp"
+#include "coordinator/state/declarations_file.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -103,16 +111,93 @@ net::awaitable<std::vector<std::string>> directories_in_use(GateParts& parts) {
     co_return std::vector(directories.begin(), directories.end());
 }
 
-net::awaitable<Result<std::set<std::string>>> read_acl_principals(agent_api::Agent& agent) {
+struct ListenerUse {
+    ListenerClients connected;
+    std::set<std::string> used;  // A client is connected there, or has logged in earlier.
+};
+
+net::awaitable<Result<std::vector<kafka::Acl>>> read_present_acls(agent_api::Agent& agent) {
     const kafka::CallLimit call{.time = kReviewQuestion,
                                 .response_bytes = kafka::kMaxMetadataFrame};
     BrokerChannel channel(agent);
     kafka::Exchange exchange(channel, "ballast-coordinator");
     CO_TRY_VOID(co_await exchange.negotiate(call));
-    CO_TRY(const auto acls,
+    CO_TRY(auto acls,
            co_await exchange.ask(kafka::ApiKey::describe_acls, kafka::encode_describe_acls(),
                                  kafka::decode_describe_acls, call));
-    co_return to_set(acls.value_or(std::vector<kafka::Acl>()), &kafka::Acl::principal);
+    co_return std::move(acls).value_or(std::vector<kafka::Acl>());
+}
+
+// Only clients that name their library or log in count, which tells them from health checks. The
+// search ends at a silent broker, because each further one would delay the answer.
+net::awaitable<ListenerUse> find_listener_use(GateParts& parts, document::Document present) {
+    auto listeners = document::further_listeners(present.kafka);
+    listeners.push_back(document::clients_listener(present.kafka));
+    const auto find = [&](const std::string& name) {
+        return std::ranges::find(listeners, to_lower(name), &document::Listener::name);
+    };
+    ListenerUse use;
+    for (const auto& name : names_of_serving_brokers(parts)) {
+        auto* const agent = parts.agent(name);
+        if (agent == nullptr) {
+            continue;
+        }
+        const auto clients = co_await read_connected_clients(*agent, kReviewQuestion);
+        if (!clients) {
+            break;
+        }
+        for (const auto& client : *clients) {
+            if (const auto listener = find(client.listener); listener != listeners.end() &&
+                                                             client.software != "unknown" &&
+                                                             client.software != "ballast") {
+                use.connected[listener->name].insert(client.software + " " + client.version);
+                use.used.insert(listener->name);
+            }
+        }
+        const auto logins = co_await read_listeners_with_logins(*agent, kReviewQuestion);
+        for (const auto& one : logins.value_or(std::set<std::string>())) {
+            if (const auto listener = find(one);
+                listener != listeners.end() && !listener->authentication.empty()) {
+                use.used.insert(listener->name);
+            }
+        }
+    }
+    co_return use;
+}
+
+// `declared` is the text of the declarations that come with the change, if any do.
+net::awaitable<KnownPrincipals> find_principals(GateParts& parts,
+                                                std::optional<std::string> declared) {
+    KnownPrincipals known;
+    DeclaredAcls acls;
+    if (parts.administer) {
+        (void)co_await parts.administer([&](const AdminCluster& cluster) {
+            // The chart's declarations are stored only once its configuration is accepted.
+            const auto text =
+                declared ? *declared : read_file(cluster.folder.root / kChartDeclarations);
+            acls = declared_acls(
+                (text ? parse_declarations(*text, "") : read_declarations(cluster.folder))
+                    .value_or(document::Declarations()));
+            auto users = stored_users(cluster.folder);
+            for (const auto& user :
+                 describe_scram_users(cluster).value_or(std::vector<kafka::ScramUser>())) {
+                users.push_back(user.name);
+            }
+            known.users = to_set(users, [](const std::string& name) { return "User:" + name; });
+            return std::string();
+        });
+    }
+    if (auto* const agent = agent_of_serving_broker(parts)) {
+        const auto present =
+            (co_await read_present_acls(*agent)).value_or(std::vector<kafka::Acl>());
+        acls.wanted.insert(present.begin(), present.end());
+    }
+    for (const auto& acl : acls.wanted) {
+        if (!is_deny(acl) && !acls.unwanted.contains(acl)) {
+            known.allowed.insert(acl.principal);
+        }
+    }
+    co_return known;
 }
 
 }  // namespace
@@ -156,35 +241,21 @@ net::awaitable<void> judge_eligible_leaders(GateParts& parts, DocumentChange& ch
     }
 }
 
-net::awaitable<std::vector<std::string>> find_clients_of_listeners(
-    GateParts& parts, std::vector<std::string> listeners) {
-    std::map<std::string, std::set<std::string>> libraries;
-    for (const auto& name : listeners.empty() ? listeners : names_of_serving_brokers(parts)) {
-        auto* const agent = parts.agent(name);
-        if (agent == nullptr) {
-            continue;
-        }
-        const auto clients = co_await read_connected_clients(*agent, kReviewQuestion);
-        if (!clients) {
-            break;  // Each further silent broker would delay the answer.
-        }
-        for (const auto& client : *clients) {
-            if (const auto listener = to_lower(client.listener);
-                client.software != "unknown" && client.software != "ballast" &&
-                std::ranges::count(listeners, listener) > 0) {
-                libraries[listener].insert(client.software + " " + client.version);
-            }
-        }
+net::awaitable<guard::Effects> find_client_effects(GateParts& parts, document::Document from,
+                                                   document::Document to,
+                                                   std::optional<std::string> declared) {
+    auto effects = co_await find_clients_cut_off(parts, from, to);
+    if (cut_off_listeners(from, to).empty() && !ends_default_access(from, to)) {
+        co_return effects;
     }
-    std::vector<std::string> lines;
-    lines.reserve(libraries.size());
-    for (const auto& [listener, names] : libraries) {
-        lines.push_back(
-            fmt::format("clients with {} are connected to listener {}, and fail until they use its "
-                        "new settings; move them to another listener first",
-                        fmt::join(names, ", "), listener));
+    const auto use = co_await find_listener_use(parts, from);
+    std::ranges::move(cut_off_effects(from, to, use.connected), std::back_inserter(effects));
+    if (!use.used.empty() && ends_default_access(from, to)) {
+        auto principals = co_await find_principals(parts, std::move(declared));
+        std::ranges::move(denial_effects(from, to, use.used, std::move(principals)),
+                          std::back_inserter(effects));
     }
-    co_return lines;
+    co_return effects;
 }
 
 net::awaitable<std::vector<std::string>> find_principal_notes(GateParts& parts,
@@ -193,8 +264,8 @@ net::awaitable<std::vector<std::string>> find_principal_notes(GateParts& parts,
     std::optional<std::set<std::string>> with_acls;
     if (auto* const agent = agent_of_serving_broker(parts);
         agent != nullptr && changes_principals(from, to)) {
-        if (auto principals = co_await read_acl_principals(*agent)) {
-            with_acls = *std::move(principals);
+        if (const auto acls = co_await read_present_acls(*agent)) {
+            with_acls = to_set(*acls, &kafka::Acl::principal);
         }
     }
     co_return principal_notes(from, to, with_acls);

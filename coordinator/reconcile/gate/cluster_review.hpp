@@ -19,10 +19,12 @@ boost::asio::awaitable<std::vector<Blocker>> find_cluster_conflicts(GateParts& p
 // partitions are offline, that makes the difference a loss.
 boost::asio::awaitable<void> judge_eligible_leaders(GateParts& parts, DocumentChange& change);
 
-// One sentence for each of these listeners that has clients now. Only clients that name their
-// library count, which tells them from health checks. The search ends at a silent broker.
-boost::asio::awaitable<std::vector<std::string>> find_clients_of_listeners(
-    GateParts& parts, std::vector<std::string> listeners);
+// What the change does to the clients that are connected now. `declared` is the text of the
+// declarations that come with it, if any do.
+boost::asio::awaitable<guard::Effects> find_client_effects(GateParts& parts,
+                                                           document::Document from,
+                                                           document::Document to,
+                                                           std::optional<std::string> declared);
 
 // As principal_notes(). It asks a broker only if principals can change.
 boost::asio::awaitable<std::vector<std::string>> find_principal_notes(GateParts& parts,

@@ -10,6 +10,7 @@
 #include "common/document/protocol_version.hpp"
 #include "coordinator/agents/setting_rules.hpp"
 #include "coordinator/guard/effect.hpp"
+#include "coordinator/guard/risky_settings.hpp"
 #include "coordinator/operations/clients/client_check.hpp"
 #include "coordinator/operations/restarts/next_document.hpp"
 #include "coordinator/plan/changes/change_gate.hpp"
@@ -28,24 +29,8 @@
 namespace ballast::coordinator {
 namespace {
 
-Gated<void> check_consent(const DocumentChange& change, const Work& work) {
-    auto confirmed = check_confirmed(change, {.loss = work.document.accepts_loss,
-                                              .less_security = work.document.accepts_less_security,
-                                              .blocked_writes = work.options.allow_unavailable});
-    if (confirmed) {
-        return {};
-    }
-    const auto& error = confirmed.error();
-    const auto* const member =
-        error.code == kMayLoseRecords ? "accept_loss" : "accept_less_security";
-    return refused(error.code == kBlocksWrites ? error : lifted_by(error, member));
-}
-
 namespace net = boost::asio;
 using document::Document;
-
-constexpr ByRole<const char*> kSections{
-    .kafka = "kafka", .zookeeper = "zookeeper", .controller = "controllers"};
 
 // A rollback returns to settings that the cluster has accepted before, and the chart's have been
 // reviewed as a whole. So what is refused only as a new setting does not stop them.
@@ -71,7 +56,7 @@ Gated<document::Reading> read_wanted(const std::string& text, const Document& pr
     if (!reading || !reading->document.declared.empty()) {
         return refused({ErrorKind::invalid,
                         reading ? "topics, users, acls and quotas are not part of a revision; "
-                                  "remove these keys, and send them to PUT /v1/declarations"
+                                  "remove these keys, or send the file to POST /v1/apply"
                                 : document::to_lines(reading.error()),
                         "INVALID_DOCUMENT"});
     }
@@ -100,6 +85,20 @@ bool has_drift(const SettingVerdict& verdict) {
     return verdict.drift.has_value();
 }
 
+// These keys override their synonyms, so their own values decide unless one was set by hand.
+void clear_longer_retention(DocumentChange& change) {
+    for (auto& difference : change.differences) {
+        const auto& parts = difference.parts;
+        for (const std::string key : {"log.retention.ms", "log.retention.bytes"}) {
+            if (parts.key == "kafka.config." + key && change.rollout.replaced.empty() &&
+                parse_integer(parts.before) &&
+                guard::setting_risk(key, parts.before, parts.after).empty()) {
+                difference.may_lose = false;
+            }
+        }
+    }
+}
+
 // Kafka is asked which settings brokers take while they run; where it does not answer, all restart.
 net::awaitable<DocumentChange> change_to(GateParts& parts, Document from, Document to) {
     const bool finalized =
@@ -121,6 +120,9 @@ net::awaitable<DocumentChange> change_to(GateParts& parts, Document from, Docume
                 }
                 replace_drift(change, *verdicts, stored.value_or(agent_api::DynamicSettings()),
                               *parts.view());
+                if (stored) {
+                    clear_longer_retention(change);
+                }
             }
         }
     }
@@ -200,161 +202,152 @@ Gated<void> check_against(const Result<std::vector<Revision>>& revisions, int ag
 }
 
 std::optional<OlderBase> find_older_base(const std::vector<Revision>& revisions, int base,
-                                         const ReviewedChange& reviewed) {
+                                         const Document& present, const Document& wanted) {
     if (base == 0 || revisions.empty() || base == revisions.back().number) {
         return std::nullopt;
     }
     const auto& current = revisions.back();
     // The current configuration overwrites nothing, whatever revision its file names.
-    const bool is_current = document::changes(reviewed.present, reviewed.wanted).empty();
+    const bool is_current = document::changes(present, wanted).empty();
     return OlderBase{
         .revision = {.number = base,
                      .file = "this configuration",
                      .current = fmt::format("{} (applied at {} by {}: {})", current.number,
                                             current.note.at, current.note.by, current.note.reason)},
-        .overwritten = is_current ? std::vector<std::string>()
-                                  : overwritten_since(revisions, base, reviewed.wanted)};
+        .overwritten =
+            is_current ? std::vector<std::string>() : overwritten_since(revisions, base, wanted)};
 }
 
-Gated<void> check_lasting_effects(const ReviewedChange& reviewed, const OperationRequest& request) {
-    if (!request.parent.empty()) {
-        return {};  // The consent to an operation covers its stages.
-    }
-    if (!reviewed.client_errors.empty() && !request.work.options.allow_client_errors) {
-        return refused(
-            lifted_by({ErrorKind::refused,
-                       "this change cuts off clients (" + join(reviewed.client_errors, "; ") + ")",
-                       kClientErrors},
-                      "allow_client_errors"));
-    }
-    if (auto effect = irreversible_step(reviewed.change);
-        !effect.empty() && !request.accepts_irreversible) {
-        effect.pop_back();
-        return refused(lifted_by(
-            {ErrorKind::refused, "this change cannot be undone (" + effect + ")", "IRREVERSIBLE"},
-            "accept_irreversible"));
-    }
-    return {};
-}
-
-std::unexpected<Refusal> refuse_while_running(const ReviewedChange& reviewed) {
-    auto blockers = reviewed.change.refused;
+std::unexpected<Refusal> refuse_while_running(const ChangePlan& plan) {
+    auto blockers = plan.change.refused;
     for (auto& blocker : blockers) {
         blocker.code.clear();
     }
+    const bool could_scale = plan.scaling && !plan.scales;
     const Error error{ErrorKind::refused,
-                      reviewed.scaled
+                      could_scale
                           ? "this configuration changes the number of nodes"
                           : "some of these changes cannot be applied while the cluster is running",
                       "NOT_WHILE_IT_RUNS"};
-    return refused(reviewed.scaled
-                       ? with_advice(error, "use {accept_scale} to start a scale operation")
-                       : error,
-                   std::move(blockers));
+    return refused(
+        could_scale ? with_advice(error, "use {accept_scale} to start a scale operation") : error,
+        std::move(blockers));
+}
+
+net::awaitable<Gated<void>> check_settings(GateParts& parts, const ChangePlan& plan, Asker asker) {
+    if (asker == Asker::person && parts.may_apply) {
+        if (const auto may = co_await parts.may_apply(plan.wanted); !may) {
+            co_return refused(may.error());
+        }
+    }
+    if (!plan.change.refused.empty()) {
+        co_return refuse_while_running(plan);
+    }
+    const auto check = co_await check_running_cluster(parts, plan.present, plan.wanted);
+    if (!check.refusals.empty()) {
+        co_return refused(
+            {ErrorKind::refused, join(check.refusals, "; "), "VERSION_REFUSES_CONFIG"});
+    }
+    if (const auto& version = plan.wanted.kafka.version;
+        asker == Asker::person && plan.present.kafka.version != version) {
+        if (const auto missing = co_await find_missing_installations(parts, version);
+            !missing.empty()) {
+            co_return refused({ErrorKind::refused, join(missing, "; "), "KAFKA_MISSING"});
+        }
+    }
+    co_return Gated<void>();
+}
+
+// What would stop the stage for the settings is refused before the first node joins or leaves.
+net::awaitable<Gated<OperationRequest>> settle_scaling(GateParts& parts, const ChangePlan& plan,
+                                                       OperationRequest request) {
+    if (plan.configures()) {
+        CO_TRY(const auto stage, settle_settings(parts, plan, request));
+        CO_TRY_VOID(plan_turns(stage, *parts.view()));
+        request.rest.configuration = to_yaml(plan.wanted);
+        for (const auto& effect : plan.effects) {
+            if (effect.needs_consent() || request.consent.covers(effect)) {
+                request.rest.accepted.insert(effect.id());
+            }
+        }
+    } else if (const auto given = guard::check_risks(plan.effects, request.consent); !given) {
+        co_return refused(given.error());
+    }
+    auto body = scale_body(plan.scaling->role, plan.scaling->replicas,
+                           request.work.options.allow_unavailable);
+    request.work = {.kind = OperationKind::scale};
+    co_return co_await settle_staged(parts, std::move(request), std::move(body));
 }
 
 }  // namespace
 
-net::awaitable<Gated<ReviewedChange>> review_change(GateParts& parts, std::string text, int against,
-                                                    Asker asker) {
+net::awaitable<Gated<ChangePlan>> plan_change(GateParts& parts, OperationRequest request,
+                                              Asker asker) {
+    const auto& text = request.work.document.text;
+    const int against = request.work.document.against;
     const int base = revision_named_in(text);
     Result<std::vector<Revision>> revisions;
     if (parts.revisions && (against != 0 || base != 0)) {
         revisions = co_await parts.revisions();
     }
-    const auto present = co_await parts.document();
-    if (!present) {
-        co_return refused(present.error());
+    const auto current = co_await parts.document();
+    if (!current) {
+        co_return refused(current.error());
     }
-    CO_TRY_VOID(check_against(revisions, against, *present));
-    CO_TRY(auto reading, read_wanted(text, *present, asker));
-    auto& wanted = reading.document;
+    CO_TRY_VOID(check_against(revisions, against, *current));
+    CO_TRY(auto reading, read_wanted(text, *current, asker));
     if (asker == Asker::cluster) {
-        keep_ignored_listener_settings(text, *present, wanted);
+        keep_ignored_listener_settings(text, *current, reading.document);
     }
-    auto change = co_await change_to(parts, *present, wanted);
-    if (asker == Asker::person) {
-        CO_TRY_VOID(co_await add_ignored_listener_settings(parts, *present, wanted, change));
+    auto plan = plan_members(*current, reading.document, request.accepts_scale);
+    plan.warnings = std::move(reading.warnings);
+    if (revisions) {
+        plan.base = find_older_base(*revisions, base, *current, reading.document);
     }
-    if (!added_super_users(*present, wanted).empty()) {
+    const auto& present = plan.present;
+    auto& wanted = plan.wanted;
+    auto& change = plan.change;
+    if (plan.scales && document::changes(present, wanted).empty()) {
+        plan.effects = effects_of(*plan.scaling);
+        co_return plan;
+    }
+    change = co_await change_to(parts, present, wanted);
+    if (asker == Asker::person && !plan.scales) {
+        CO_TRY_VOID(co_await add_ignored_listener_settings(parts, present, wanted, change));
+        plan.revision = document::revision(wanted);
+    }
+    if (!added_super_users(present, wanted).empty()) {
         SuperUserHistory history;
         if (parts.super_users) {
             history = co_await parts.super_users();
         }
-        judge_super_users(change, *present, wanted, history);
+        judge_super_users(change, present, wanted, history);
     }
     co_await judge_eligible_leaders(parts, change);
-    std::ranges::move(co_await find_cluster_conflicts(parts, *present, wanted),
+    std::ranges::move(co_await find_cluster_conflicts(parts, present, wanted),
                       std::back_inserter(change.refused));
-    ReviewedChange reviewed{.present = *present,
-                            .wanted = wanted,
-                            .change = std::move(change),
-                            .warnings = std::move(reading.warnings)};
-    if (reviewed.change.refused.empty()) {
-        reviewed.client_errors = co_await find_clients_cut_off(parts, *present, wanted);
-        std::ranges::move(
-            co_await find_clients_of_listeners(parts, cut_off_listeners(*present, wanted)),
-            std::back_inserter(reviewed.client_errors));
+    plan.effects = effects_of(change);
+    const auto add = [&](guard::Effects more) {
+        std::ranges::move(more, std::back_inserter(plan.effects));
+    };
+    add(plan.scales ? effects_of(*plan.scaling) : guard::Effects());
+    if (plan.configures() && change.refused.empty() && parts.view()) {
+        add(co_await find_client_effects(parts, present, wanted, request.rest.declarations));
+        add(earlier_error_effects(parts.operations.book(), *parts.view(),
+                                  document::revision(wanted), parts.clock.wall()));
     }
-    if (revisions) {
-        reviewed.base = find_older_base(*revisions, base, reviewed);
-    }
-    const auto& differences = reviewed.change.differences;
-    for (const auto role : kAllRoles) {
-        if (differences.size() == 1 && replicas_of(*present, role) != replicas_of(wanted, role)) {
-            reviewed.scaled = role;
-        }
-    }
-    if (reviewed.scaled == Role::controller && is_combined(wanted)) {
-        reviewed.scaled.reset();
-    }
-    co_return reviewed;
+    co_return plan;
 }
 
-net::awaitable<std::vector<std::string>> review_as_scale(GateParts& parts, ReviewedChange& reviewed,
-                                                         Role role) {
-    const int count = replicas_of(reviewed.wanted, role);
-    auto& difference = reviewed.change.differences.front();
-    const auto& key = difference.parts.key;
-    std::erase_if(reviewed.change.refused,
-                  [&](const Blocker& blocker) { return blocker.key == key; });
-    std::vector<std::string> notes;
-    // As for any other change, downtime is judged when it is applied.
-    if (const auto settled = co_await settle_staged(parts, {.work = {.kind = OperationKind::scale}},
-                                                    scale_body(role, count, true));
-        !settled) {
-        const auto& error = settled.error().error;
-        reviewed.change.refused.push_back(
-            {.code = error.code, .message = key + ": " + error.message});
-        co_return notes;
-    }
-    difference.restarts =
-        role == Role::controller && is_combined(reviewed.present) ? "kafka" : "none";
-    notes.push_back(fmt::format(
-        "this is the same as `ballast scale {} {}`{}", kSections[role], count,
-        role == Role::zookeeper
-            ? ", which restarts brokers whose zookeeper.connect lists only one server"
-        : role == Role::controller && is_combined(reviewed.present)
-            ? ", which ends combined mode for good and restarts every broker"
-        : role == Role::controller ? ", which restarts brokers that know only one controller"
-                                   : ""));
-    if (role == Role::kafka && std::min(count, reviewed.present.kafka.replicas) < 3) {
-        notes.emplace_back(
-            "the default replication factor depends on the number of brokers; nodes that have the "
-            "old default are restarted if that is safe");
-    }
-    co_return notes;
-}
-
-Gated<void> check_base(const GateParts& parts, const ReviewedChange& reviewed, int against) {
-    const auto& base = reviewed.base;
+Gated<void> check_base(const GateParts& parts, const ChangePlan& plan, int against) {
+    const auto& base = plan.base;
     if (const auto stale = base ? why_stale(base->revision, base->overwritten) : "";
         !stale.empty() && against == 0) {
         return refused(with_advice({ErrorKind::refused, stale, "CHANGED_MEANWHILE"},
                                    "to apply it anyway, give the current revision in {against}"));
     }
     if (const auto view = parts.view(); view && view->own.deployment == Deployment::kubernetes &&
-                                        with_running_listeners(reviewed.present, *view)) {
+                                        with_running_listeners(plan.present, *view)) {
         return refused({ErrorKind::refused,
                         "the stored configuration is from before a switch of tls.replication; "
                         "the coordinator adopts the nodes' listeners once no operation is "
@@ -364,78 +357,87 @@ Gated<void> check_base(const GateParts& parts, const ReviewedChange& reviewed, i
     return {};
 }
 
-Gated<OperationRequest> settle_reviewed(const GateParts& parts, const ReviewedChange& reviewed,
+Gated<OperationRequest> settle_settings(const GateParts& parts, const ChangePlan& plan,
                                         OperationRequest request) {
-    const auto& [present, wanted, change, base, scaled, warnings, client_errors] = reviewed;
+    const auto& change = plan.change;
     if (change.nodes.empty()) {
         return refused(
             {ErrorKind::refused, "the cluster already uses this configuration", "NOTHING_TO_DO"});
     }
     if (const auto may = guard::check_session_limits(
-            {.adds_super_user = request.is_session && !added_super_users(present, wanted).empty()});
+            {.adds_super_user =
+                 request.is_session && !added_super_users(plan.present, plan.wanted).empty()});
         !may) {
         return refused(may.error());
     }
-    TRY_VOID(check_consent(change, request.work));
-    TRY_VOID(check_lasting_effects(reviewed, request));
     take_settings(change, request);
-    auto steps = plan_documents(present, wanted, *parts.view(), parts.operations.book());
+    auto steps = plan_documents(plan.present, plan.wanted, *parts.view(), parts.operations.book());
     if (steps.size() == 1) {
         steps.front().nodes = change.nodes;
     }
-    set_steps(request.work, present, std::move(steps));
-    return request;
+    set_steps(request.work, plan.present, std::move(steps));
+    if (take_consent(plan.effects, request)) {
+        return request;
+    }
+    // The restarts are judged later, but this refusal names their downtime too.
+    auto effects = plan.effects;
+    if (const auto turns = plan_turns(request, *parts.view());
+        !turns && !request.is_session &&
+        risk_of_member(advised_member(turns.error().error)) == Risk::unavailable) {
+        effects.push_back(
+            {.message = turns.error().blockers.front().message, .asks = Risk::unavailable});
+    }
+    return refused(take_consent(effects, request).error());
 }
 
 net::awaitable<Gated<OperationRequest>> settle_document(GateParts& parts, OperationRequest request,
                                                         Asker asker) {
-    auto& work = request.work;
-    CO_TRY(const auto reviewed,
-           co_await review_change(parts, work.document.text, work.document.against, asker));
-    const auto& [present, wanted, change, base, scaled, warnings, client_errors] = reviewed;
-    CO_TRY_VOID(check_base(parts, reviewed, work.document.against));
-    if (scaled && request.accepts_scale) {
-        auto body =
-            scale_body(*scaled, replicas_of(wanted, *scaled), work.options.allow_unavailable);
-        work = {.kind = OperationKind::scale};
-        co_return co_await settle_staged(parts, std::move(request), std::move(body));
+    CO_TRY(const auto plan, co_await plan_change(parts, request, asker));
+    CO_TRY_VOID(check_base(parts, plan, request.work.document.against));
+    if (!plan.scales || plan.configures()) {
+        CO_TRY_VOID(co_await check_settings(parts, plan, asker));
     }
-    if (asker == Asker::person && parts.may_apply) {
-        if (const auto may = co_await parts.may_apply(wanted); !may) {
-            co_return refused(may.error());
-        }
+    if (!plan.scales) {
+        co_return settle_settings(parts, plan, std::move(request));
     }
-    if (!change.refused.empty()) {
-        co_return refuse_while_running(reviewed);
+    if (!request.is_file && !plan.scaling->leaving.empty()) {  // `accept_scale` is that consent.
+        request.consent.effects.insert(effects_of(*plan.scaling).front().id());
     }
-    const auto check = co_await check_running_cluster(parts, present, wanted);
-    if (!check.refusals.empty()) {
-        co_return refused(
-            {ErrorKind::refused, join(check.refusals, "; "), "VERSION_REFUSES_CONFIG"});
-    }
-    if (asker == Asker::person && present.kafka.version != wanted.kafka.version) {
-        if (const auto missing = co_await find_missing_installations(parts, wanted.kafka.version);
-            !missing.empty()) {
-            co_return refused({ErrorKind::refused, join(missing, "; "), "KAFKA_MISSING"});
-        }
-    }
-    co_return settle_reviewed(parts, reviewed, std::move(request));
+    co_return co_await settle_scaling(parts, plan, std::move(request));
 }
 
-net::awaitable<Gated<OperationRequest>> settle_reset(GateParts& parts, OperationRequest request) {
+net::awaitable<Gated<ResetPlan>> plan_dynamic_reset(GateParts& parts,
+                                                    std::vector<std::string> keys) {
     const auto present = co_await parts.document();
     if (!present) {
         co_return refused(present.error());
     }
     const auto stored = co_await ask_stored_settings(*parts.view(), parts.agent);
-    auto change = stored ? plan_reset(request.reset_keys, *stored, *present, *parts.view())
+    auto change = stored ? plan_reset(keys, *stored, *present, *parts.view())
                          : std::unexpected(stored.error());
     if (!change) {
         co_return refused(change.error());
     }
-    CO_TRY_VOID(check_consent(*change, request.work));
-    if (!change->rollout.is_repair) {
-        const auto verdicts = co_await parts.judge_settings(settings_after_reset(*change, *stored));
+    ResetPlan reset{.plan = {.present = *present,
+                             .wanted = *present,
+                             .change = *change,
+                             .effects = effects_of(*change)},
+                    .stored = *stored};
+    std::ranges::move(
+        earlier_error_effects(parts.operations.book(), *parts.view(), "", parts.clock.wall()),
+        std::back_inserter(reset.plan.effects));
+    co_return reset;
+}
+
+net::awaitable<Gated<OperationRequest>> settle_reset(GateParts& parts, OperationRequest request) {
+    CO_TRY(auto reset, co_await plan_dynamic_reset(parts, request.reset_keys));
+    auto& change = reset.plan.change;
+    if (const auto given = take_consent(reset.plan.effects, request); !given) {
+        co_return refused(given.error());
+    }
+    if (!change.rollout.is_repair) {
+        const auto verdicts =
+            co_await parts.judge_settings(settings_after_reset(change, reset.stored));
         if (!verdicts) {
             co_return refused(
                 {ErrorKind::refused,
@@ -445,10 +447,10 @@ net::awaitable<Gated<OperationRequest>> settle_reset(GateParts& parts, Operation
                              verdicts.error().message),
                  "NOT_KNOWN"});
         }
-        plan_reset_trial(*change, *verdicts, *parts.view());
+        plan_reset_trial(change, *verdicts, *parts.view());
     }
-    take_settings(*change, request);
-    request.work.options.nodes = change->nodes;
+    take_settings(change, request);
+    request.work.options.nodes = change.nodes;
     co_return request;
 }
 

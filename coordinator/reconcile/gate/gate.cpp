@@ -44,16 +44,15 @@ net::awaitable<Result<void>> await_agent_versions(GateParts& parts, OperationKin
     co_return parts.view() ? check_agent_versions(kind, *parts.view()) : Result<void>();
 }
 
-guard::OperationRisks risks_of(const Work& work, const std::string& body) {
+guard::OperationRisks risks_of(const OperationRequest& wanted, const std::string& body) {
     const auto root = parse_json(body, {.bytes = body.size()}).value_or(Json::objectValue);
-    const auto has = [&](const char* flag) {
-        return JsonView(root).boolean_or(flag, false).value_or(false);
-    };
-    return {.less_security = work.document.accepts_less_security,
-            .loss_of_node = work.kind == OperationKind::replace_node && has("accept_loss"),
-            .unavailable_partitions = has("allow_unavailable"),
-            .runs_program = work.kind == OperationKind::agent_upgrade,
-            .recovers_quorum = work.kind == OperationKind::recover_quorum};
+    const auto given = guard::read_consent(root).value_or(guard::Consent());
+    const auto kind = wanted.work.kind;
+    return {.less_security = given.less_security || wanted.consent.less_security,
+            .loss_of_node = kind == OperationKind::replace_node && given.loss,
+            .unavailable_partitions = given.unavailable || wanted.consent.unavailable,
+            .runs_program = kind == OperationKind::agent_upgrade,
+            .recovers_quorum = kind == OperationKind::recover_quorum};
 }
 
 net::awaitable<Gated<Operation>> settle_and_begin(GateParts& parts, OperationRequest wanted,
@@ -92,13 +91,19 @@ net::awaitable<Gated<Operation>> settle_and_begin(GateParts& parts, OperationReq
     } else if (kind == OperationKind::drain) {
         CO_TRY_VOID(co_await check_cordons(parts, wanted.work.options.nodes));
     }
-    if (wanted.staged || kind == OperationKind::migrate) {
+    // The consent to an operation covers its stages.
+    if (wanted.parent.empty() && (wanted.staged || kind == OperationKind::migrate)) {
         const auto present = co_await document_for_stages(parts);
-        if (const auto may = present ? check_reversible_or_accepted(wanted, *present)
-                                     : std::unexpected(present.error());
+        if (const auto may =
+                present ? guard::check_risks(irreversible_effects(wanted, *present), wanted.consent)
+                        : std::unexpected(present.error());
             !may) {
             co_return refused(may.error());
         }
+    }
+    // The chart's ConfigMap has the declarations, and the journal has no room for a second copy.
+    if (parts.view() && parts.view()->own.deployment == Deployment::kubernetes) {
+        wanted.rest.declarations.reset();
     }
     CO_TRY(auto begun, co_await parts.operations.begin(std::move(wanted)));
     co_await record_replication_factors(parts, begun.operation);
@@ -108,8 +113,7 @@ net::awaitable<Gated<Operation>> settle_and_begin(GateParts& parts, OperationReq
 }  // namespace
 
 Result<void> check_session_may(const OperationRequest& wanted, const std::string& body) {
-    return wanted.is_session ? guard::check_session_limits(risks_of(wanted.work, body))
-                             : Result<void>();
+    return wanted.is_session ? guard::check_session_limits(risks_of(wanted, body)) : Result<void>();
 }
 
 net::awaitable<Gated<void>> check_cordons(GateParts& parts, std::vector<std::string> drained) {

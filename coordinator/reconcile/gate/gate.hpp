@@ -54,6 +54,7 @@ struct GateParts {
     NodePlatform* nodes = nullptr;  // only for use within AdminWork
     // It examines an attached cluster. Errors: unreachable.
     std::function<boost::asio::awaitable<Result<UpgradeCheck>>(RollOptions)> check_upgrade = {};
+    bool applies_file = false;  // A request is doing that now (file_gate.hpp).
 };
 
 template <class T>

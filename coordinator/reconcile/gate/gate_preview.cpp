@@ -20,7 +20,7 @@ namespace {
 // change that they then make in another way. Only a browser would send the request next.
 void add_refusal_of_way(const Error& error, bool is_session, Preview& preview) {
     if (is_session) {
-        preview.refuse(error);
+        add_objection(preview, error);
     } else {
         preview.notes.push_back(error.message);
     }
@@ -29,8 +29,9 @@ void add_refusal_of_way(const Error& error, bool is_session, Preview& preview) {
 // A refusal with an option does not hide what comes after it.
 bool has_final_verdict(const Preview& preview) {
     return preview.changes_nothing ||
-           std::ranges::any_of(preview.refusals,
-                               [](const Objection& one) { return one.option.empty(); });
+           std::ranges::any_of(preview.refusals, [](const Objection& one) {
+               return one.option.empty() && one.code != "DECLARATION_REFUSED";
+           });
 }
 
 std::string describe_stored_data(const std::map<std::int32_t, DiskUse>& disks) {
@@ -66,11 +67,11 @@ OperationRequest asked_by(const http::Peer& peer, Work work) {
 
 void add_refusal(const Refusal& refusal, Preview& preview) {
     for (const auto& blocker : refusal.blockers) {
-        preview.refuse(Objection{blocker.code.empty() ? refusal.error.code : blocker.code,
-                                 blocker.message, advised_member(refusal.error)});
+        add_objection(preview, Objection{blocker.code.empty() ? refusal.error.code : blocker.code,
+                                         blocker.message, advised_member(refusal.error)});
     }
     if (refusal.blockers.empty()) {
-        preview.refuse(refusal.error);
+        add_objection(preview, refusal.error);
     }
 }
 
@@ -105,35 +106,33 @@ void add_unsafe_turns(const GateParts& parts, const OperationRequest& wanted, Pr
     }
 }
 
-boost::asio::awaitable<void> complete_change_preview(GateParts& parts,
-                                                     const ReviewedChange& reviewed,
-                                                     OperationRequest request, Asker asker,
-                                                     Preview& preview) {
-    if (!preview.losses.empty() && parts.disk_use) {
-        const auto on_disks = describe_stored_data(co_await parts.disk_use());
-        auto loss = preview.losses.begin();
-        for (const auto& difference : reviewed.change.differences) {
-            if (difference.may_lose && loss != preview.losses.end()) {
-                *loss++ += "; " + describe_setting_reach(difference.parts.key, on_disks);
+boost::asio::awaitable<guard::Effects> with_amounts(GateParts& parts, guard::Effects effects) {
+    std::string on_disks;
+    for (auto& effect : effects) {
+        if (effect.risk() == Risk::loss && parts.disk_use) {
+            if (on_disks.empty()) {
+                on_disks = describe_stored_data(co_await parts.disk_use());
             }
+            effect.message += "; " + describe_setting_reach(effect.key, on_disks);
         }
     }
-    if (!preview.changes_nothing && asker == Asker::person && parts.may_apply) {
-        if (const auto may = co_await parts.may_apply(reviewed.wanted); !may) {
+    co_return effects;
+}
+
+boost::asio::awaitable<void> add_verdict_on_settings(GateParts& parts, const ChangePlan& plan,
+                                                     OperationRequest request, Asker asker,
+                                                     Preview& preview) {
+    if (asker == Asker::person && parts.may_apply) {
+        if (const auto may = co_await parts.may_apply(plan.wanted); !may) {
             add_refusal_of_way(may.error(), request.is_session, preview);
         }
     }
-    if (const auto current = check_base(parts, reviewed, request.work.document.against); !current) {
-        add_refusal(current.error(), preview);
-    }
     if (!has_final_verdict(preview)) {
         auto consenting = request;
-        auto& work = consenting.work;
-        work.document.accepts_loss = work.document.accepts_less_security = true;
-        work.options.allow_client_errors = consenting.accepts_irreversible = true;
-        if (const auto settled = settle_reviewed(parts, reviewed, std::move(consenting))) {
+        consenting.consent = guard::Consent::to_everything();
+        if (const auto settled = settle_settings(parts, plan, std::move(consenting))) {
             request = *settled;
-            request.work.document.accepts_less_security = false;
+            request.consent = {};
             add_unsafe_turns(parts, request, preview);
         } else {
             add_refusal(settled.error(), preview);
@@ -141,8 +140,8 @@ boost::asio::awaitable<void> complete_change_preview(GateParts& parts,
     }
     add_obstacles(parts, request, {}, preview);
     for (auto& refusal : preview.refusals) {
-        if (asker == Asker::cluster && refusal.option == "supersede") {
-            refusal.option.clear();  // The request for a rollback has no such member.
+        if ((asker == Asker::cluster || plan.scales) && refusal.option == "supersede") {
+            refusal.option.clear();  // A rollback or a scaling replaces no operation.
         }
     }
 }

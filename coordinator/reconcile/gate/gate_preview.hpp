@@ -22,9 +22,11 @@ void add_obstacles(const GateParts& parts, const OperationRequest& wanted, const
 // Adds why the nodes cannot take their turns, unless the preview is already refused or empty.
 void add_unsafe_turns(const GateParts& parts, const OperationRequest& wanted, Preview& preview);
 
-// Adds the amount of a loss, and all refusals that remain after the consents that it names.
-boost::asio::awaitable<void> complete_change_preview(GateParts& parts,
-                                                     const ReviewedChange& reviewed,
+// Adds to each loss of a setting how much it can reach.
+boost::asio::awaitable<guard::Effects> with_amounts(GateParts& parts, guard::Effects effects);
+
+// Adds all refusals of the plan's settings that remain after the consents that the preview names.
+boost::asio::awaitable<void> add_verdict_on_settings(GateParts& parts, const ChangePlan& plan,
                                                      OperationRequest request, Asker asker,
                                                      Preview& preview);
 

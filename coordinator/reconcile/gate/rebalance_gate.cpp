@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <algorithm>
 #include "common/base/advice.hpp"
+#include "common/base/collect.hpp"
 #include "common/net/pause.hpp"
 #include "coordinator/admin/declared/folder_store.hpp"
 #include "coordinator/admin/declared/overrides.hpp"
@@ -63,7 +64,9 @@ net::awaitable<Gated<OperationRequest>> settle_rebalance(GateParts& parts,
                          fmt::format("the {} are already balanced, so no replica has to move",
                                      wanted.rebalance.disks ? "log directories" : "brokers"));
     }
-    if (!plan.warnings.empty() && !wanted.rebalance.accepts_fewer_replicas) {
+    if (guard::unconfirmed(fewer_replicas_effects(plan), wanted.consent).empty()) {
+        wanted.rebalance.accepts_fewer_replicas |= !plan.warnings.empty() || wanted.consent.loss;
+    } else if (!wanted.rebalance.accepts_fewer_replicas) {
         co_return refused(
             lifted_by({ErrorKind::refused, "this lowers a replication factor", "FEWER_REPLICAS"},
                       "accept_fewer_replicas"),
@@ -111,6 +114,16 @@ net::awaitable<std::string> warn_about_log_dir(GateParts& parts, std::string dir
         });
     }
     co_return warning;
+}
+
+guard::Effects fewer_replicas_effects(const RebalancePlan& plan) {
+    return to_vector(plan.warnings, [](const Blocker& warning) {
+        return guard::Effect{.kind = guard::EffectKind::loses_records,
+                             .key = guard::kReplicas,
+                             .to = warning.message,
+                             .message = warning.message,
+                             .is_intended = true};
+    });
 }
 
 }  // namespace ballast::coordinator

@@ -20,4 +20,6 @@ boost::asio::awaitable<std::string> warn_about_log_dir(GateParts& parts, std::st
 // changes.
 boost::asio::awaitable<void> record_replication_factors(GateParts& parts, const Operation& begun);
 
+guard::Effects fewer_replicas_effects(const RebalancePlan& plan);
+
 }  // namespace ballast::coordinator

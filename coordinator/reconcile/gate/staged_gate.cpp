@@ -1,5 +1,4 @@
 #include "coordinator/reconcile/gate/staged_gate.hpp"
-#include "coordinator/contract/codec.hpp"
 
 #include <json/value.h>
 #include <algorithm>
@@ -61,13 +60,10 @@ net::awaitable<Result<void>> with_action_context(GateParts& parts,
 
 net::awaitable<Result<StagedPlan>> plan_staged(GateParts& parts, OperationRequest wanted,
                                                std::string body) {
-    CO_TRY(auto request, parse_json(body));
-    for (const auto* const common : {"kind", "reason", "progress_deadline_seconds"}) {
-        request.removeMember(common);
-    }
+    CO_TRY(const auto request, parse_json(body));
     co_await parts.catch_up();
     StagedPlan plan;
-    plan.prepared.details = Json::objectValue;
+
     auto may = check_may_act(wanted.work.kind, *parts.view());
     if (!may && may.error().code == "READ_ONLY") {
         may = {};  // A plan only reads.
@@ -77,7 +73,7 @@ net::awaitable<Result<StagedPlan>> plan_staged(GateParts& parts, OperationReques
         plan.prepared.refusal = may_begin.error();
         co_return plan;
     }
-    Result<PreparedGoal> prepared;
+    Result<Prepared> prepared;
     CO_TRY_VOID(co_await with_action_context(parts, [&](const ActionContext& context) {
         plan.control = context.instances.control;
         prepared = prepare_goal(wanted.work.kind, context, request);
@@ -109,15 +105,15 @@ net::awaitable<Gated<OperationRequest>> settle_staged(GateParts& parts, Operatio
     if (const auto& refusal = plan->prepared.refusal) {
         co_return refused(*refusal);
     }
+    plan->prepared.goal.configures = !request.rest.configuration.empty();
     request.staged = plan_stages(request.work.kind, std::move(plan->prepared.goal));
     co_return request;
 }
 
 std::string scale_body(Role role, int replicas, bool allow_unavailable) {
-    return to_json(
-        contract::Codec<contract::Scale>::write({.role = std::string(to_string(role)),
-                                                 .replicas = replicas,
-                                                 .allow_unavailable = allow_unavailable}));
+    return to_json(api::write(api::ScaleRequest{.role = std::string(to_string(role)),
+                                                .replicas = replicas,
+                                                .allow_unavailable = allow_unavailable}));
 }
 
 }  // namespace ballast::coordinator

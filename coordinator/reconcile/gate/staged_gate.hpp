@@ -10,7 +10,7 @@ namespace ballast::coordinator {
 boost::asio::awaitable<Result<document::Document>> document_for_stages(GateParts& parts);
 
 struct StagedPlan {
-    PreparedGoal prepared;
+    Prepared prepared;
     NodeControl control = NodeControl::coordinator;
     std::string irreversible = {};            // as irreversible_effect()
     std::optional<RebalancePlan> moves = {};  // These empty the leaving brokers or the directory.

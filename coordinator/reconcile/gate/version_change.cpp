@@ -7,11 +7,13 @@
 #include <iterator>
 #include <map>
 
+#include "common/base/collect.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/document/protocol_version.hpp"
 #include "coordinator/agents/client_software.hpp"
 #include "coordinator/agents/version_facts.hpp"
+#include "coordinator/plan/changes/client_effects.hpp"
 #include "coordinator/plan/changes/outdated_clients.hpp"
 #include "coordinator/plan/evidence.hpp"
 
@@ -125,11 +127,10 @@ net::awaitable<VersionCheck> check_running_cluster(GateParts& parts, document::D
     co_return check;
 }
 
-net::awaitable<std::vector<std::string>> find_clients_cut_off(GateParts& parts,
-                                                              document::Document from,
-                                                              document::Document to) {
+net::awaitable<guard::Effects> find_clients_cut_off(GateParts& parts, document::Document from,
+                                                    document::Document to) {
     if (!is_upgrade_to_kafka_4(from, to)) {
-        co_return std::vector<std::string>{};
+        co_return guard::Effects{};
     }
     std::vector<ConnectedClient> connected;
     std::vector<DeprecatedRequest> requests;
@@ -151,7 +152,15 @@ net::awaitable<std::vector<std::string>> find_clients_cut_off(GateParts& parts,
     if (!unknown.empty()) {
         lines.push_back(std::move(unknown));
     }
-    co_return lines;
+    const auto logins = to_vector(listeners_with_old_clients(connected), login_key);
+    co_return to_vector(lines, [&](const std::string& line) {
+        return guard::Effect{.kind = guard::EffectKind::locks_clients_out,
+                             .object = "the clients that Kafka 4 rejects",
+                             .to = join(logins, ","),
+                             .message = line,
+                             .asks = Risk::client_errors,
+                             .errors = logins};
+    });
 }
 
 net::awaitable<Result<UpgradeCheck>> check_upgrade_roll(GateParts& parts, RollOptions options) {

@@ -22,9 +22,9 @@ boost::asio::awaitable<VersionCheck> check_running_cluster(GateParts& parts,
 
 // One sentence for each client that the brokers see and that Kafka 4 would cut off, and for each
 // serving broker that does not say. It is empty for any other change.
-boost::asio::awaitable<std::vector<std::string>> find_clients_cut_off(GateParts& parts,
-                                                                      document::Document from,
-                                                                      document::Document to);
+boost::asio::awaitable<guard::Effects> find_clients_cut_off(GateParts& parts,
+                                                            document::Document from,
+                                                            document::Document to);
 
 // The result is empty unless the roll upgrades an attached cluster. Errors: invalid, unreachable.
 boost::asio::awaitable<Result<UpgradeCheck>> check_upgrade_roll(GateParts& parts,

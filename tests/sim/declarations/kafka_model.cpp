@@ -257,7 +257,7 @@ Result<std::map<std::string, coordinator::GroupSettings>> KafkaModel::read_group
 }
 
 Result<void> KafkaModel::validate(const guard::GroupChange& change) {
-    for (const auto& [key, from, to] : change.settings) {
+    for (const auto& [key, from, to, fallback] : change.settings) {
         if (key == "share.delivery.count.limit" && to && parse_integer(*to).value_or(0) > 10) {
             return fail(ErrorKind::invalid, key + " must be at most 10");
         }
@@ -268,7 +268,7 @@ Result<void> KafkaModel::validate(const guard::GroupChange& change) {
 Result<void> KafkaModel::send(const Approved<guard::GroupChange>& change) {
     TRY_VOID(validate(*change));
     return write([&] {
-        for (const auto& [key, from, to] : change->settings) {
+        for (const auto& [key, from, to, fallback] : change->settings) {
             groups[change->group].erase(key);
             if (to) {
                 groups[change->group][key] = *to;
@@ -337,7 +337,7 @@ Result<void> KafkaModel::validate(const guard::TopicCreation& change) {
 }
 
 Result<void> KafkaModel::validate(const guard::TopicChange& change) {
-    for (const auto& [key, from, to] : change.settings) {
+    for (const auto& [key, from, to, fallback] : change.settings) {
         TRY_VOID(check_setting(key, to.value_or(from)));
     }
     return reach();
@@ -370,7 +370,7 @@ Result<void> KafkaModel::send(const Approved<guard::TopicChange>& change) {
         auto& topic = topics.at(change->topic);
         const auto before = topic;
         topic.partitions = change->partitions_to;
-        for (const auto& [key, from, to] : change->settings) {
+        for (const auto& [key, from, to, fallback] : change->settings) {
             topic.config.erase(key);
             if (to) {
                 topic.config[key] = *parse_like_kafka(key, *to);

@@ -35,7 +35,7 @@ ballast_test(cli_loggers_test
   DEPS ballast_cli)
 ballast_test(cli_commands_test
   SOURCES import_plan_test.cpp commands_test.cpp document_edit_test.cpp program_test.cpp deadline_test.cpp reassignment_file_test.cpp several_nodes_test.cpp
-          confirmed_rollback_test.cpp structured_output_test.cpp
+          structured_output_test.cpp
   DEPS ballast_cli)
 add_dependencies(cli_commands_test ballast ballast-agent)
 target_compile_definitions(cli_commands_test PRIVATE

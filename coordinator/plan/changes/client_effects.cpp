@@ -1,0 +1,102 @@
+#include "coordinator/plan/changes/client_effects.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "common/base/collect.hpp"
+#include "common/base/first_few.hpp"
+#include "common/base/text.hpp"
+#include "common/document/listeners.hpp"
+#include "common/document/principals.hpp"
+#include "coordinator/plan/changes/security_change.hpp"
+
+namespace ballast::coordinator {
+
+std::string login_key(const std::string& listener) {
+    return "Login AUTHENTICATION_FAILED " + to_upper(listener);
+}
+
+std::string denial_key(const std::string& principal) {
+    return "Denial " + principal;
+}
+
+std::string silence_key(const std::string& topic) {
+    return "Silence " + topic;
+}
+
+guard::Effects cut_off_effects(const document::Document& from, const document::Document& to,
+                               const ListenerClients& clients) {
+    const auto cut_off = cut_off_listeners(from, to);
+    guard::Effects effects;
+    for (const auto& [listener, libraries] : clients) {
+        if (std::ranges::count(cut_off, listener) > 0) {
+            effects.push_back({.kind = guard::EffectKind::locks_clients_out,
+                               .object = "listener " + listener,
+                               .message = fmt::format(
+                                   "clients with {} are connected to listener {}, and fail until "
+                                   "they use its new settings; move them to another listener first",
+                                   fmt::join(libraries, ", "), listener),
+                               .asks = Risk::client_errors,
+                               .errors = {login_key(listener)}});
+        }
+    }
+    // Missing writes name no listener, so they are excused only if no other client is connected.
+    if (!effects.empty() && effects.size() == clients.size()) {
+        effects.back().errors.push_back(silence_key("*"));
+    }
+    return effects;
+}
+
+bool ends_default_access(const document::Document& from, const document::Document& to) {
+    const auto denies = [](const document::Authorization& one) {
+        return one.is_on && !one.allow_everyone;
+    };
+    return denies(to.authorization) && !denies(from.authorization);
+}
+
+guard::Effects denial_effects(const document::Document& from, const document::Document& to,
+                              const std::set<std::string>& in_use, KnownPrincipals principals) {
+    constexpr std::size_t kMostShown = 5;
+    auto& [users, allowed] = principals;
+    if (!ends_default_access(from, to) || allowed.contains("User:*")) {
+        return {};
+    }
+    // Ballast does not know the names that another CA or an identity provider gives.
+    if (allowed.empty() && (accepts_foreign_certificates(to) || accepts_tickets_or_tokens(to))) {
+        users.insert("*");
+    }
+    allowed.insert(to.authorization.super_users.begin(), to.authorization.super_users.end());
+    auto listeners = document::further_listeners(to.kafka);
+    listeners.push_back(document::clients_listener(to.kafka));
+    const auto cut_off = cut_off_listeners(from, to);
+    std::set<std::string> denied;
+    std::set<std::string> used;
+    for (const auto& listener : listeners) {
+        if (!in_use.contains(listener.name) || std::ranges::count(cut_off, listener.name) > 0) {
+            continue;
+        }
+        for (const auto& principal :
+             listener.authentication.empty() ? std::set<std::string>{"User:ANONYMOUS"} : users) {
+            if (!allowed.contains(principal)) {
+                denied.insert(principal);
+                used.insert(listener.name);
+            }
+        }
+    }
+    if (denied.empty()) {
+        return {};
+    }
+    return {{.kind = guard::EffectKind::locks_clients_out,
+             .object = "the authorizer",
+             .to = fmt::to_string(fmt::join(denied, "\n")),
+             .message = fmt::format(
+                 "clients use listener {}, and no ACL allows {} anything; declare their "
+                 "ACLs first, or find them with `ballast acl missing` (see docs/security.md)",
+                 fmt::join(used, ", "),
+                 denied.contains("*") ? "anybody" : first_few(denied, kMostShown)),
+             .asks = Risk::lockout,
+             .errors = to_vector(denied, denial_key)}};
+}
+
+}  // namespace ballast::coordinator
