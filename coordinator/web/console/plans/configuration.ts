@@ -1,36 +1,34 @@
 import type { ClusterDocument, Diff, Operation } from "api";
 import type { Change } from "../parts/action";
 import { member, post } from "../parts/api";
-import type { Field } from "../parts/form";
-import { consents, REASON, started, starter } from "./start";
+import type { Field, Values } from "../parts/form";
+import { acceptedEffects, REASON, started, starter } from "./start";
 
-const ALLOW_ERRORS: Field = {
-  name: "allow",
-  member: "allow_client_errors",
-  label: "Continue even if clients fail",
-  type: "checkbox",
-};
+const RISKS = [
+  { name: "allow", member: "allow_client_errors", label: "Accept that the named clients fail", type: "checkbox" },
+  { name: "lockout", member: "allow_lockout", label: "Accept that the named clients lose access", type: "checkbox" },
+] satisfies Field[];
+
+const allowedRisks = (values: Values): string[] => RISKS.filter(({ name }) => values[name]).map(({ member }) => member);
 
 export const edit = ({ text, number: against }: ClusterDocument): Change => ({
   label: "Change configuration",
-  fields: [{ name: "document", label: "cluster.yaml", rows: 16, initial: text, required: true }, ALLOW_ERRORS, REASON],
-  plan: async ({ document = "", allow, reason }) => {
+  fields: [{ name: "document", label: "cluster.yaml", rows: 16, initial: text, required: true }, ...RISKS, REASON],
+  plan: async ({ document = "", reason, ...values }) => {
     const request = { document, against, accept_scale: true };
     const { preview } = await post<Diff>("/v1/diff", request);
-    return {
-      preview,
-      run: starter({ kind: "apply", ...request, allow_client_errors: Boolean(allow), reason }, preview),
-    };
+    const accepted = acceptedEffects(preview, allowedRisks(values));
+    return { preview, run: starter({ kind: "apply", ...request, accept_effects: accepted, reason }) };
   },
 });
 
 export const rollBack = (id: string): Change => ({
   label: "Roll back",
   object: id,
-  fields: [ALLOW_ERRORS, REASON],
-  plan: async ({ allow, reason }) => {
+  fields: [...RISKS, REASON],
+  plan: async ({ reason, ...values }) => {
     const { preview } = await post<Diff>(`${member("plan/operations", id)}/rollback`, {});
-    const body = { ...consents(preview), allow_client_errors: Boolean(allow), reason };
+    const body = { accept_effects: acceptedEffects(preview, allowedRisks(values)), reason };
     return { preview, run: () => post<Operation>(`${member("operations", id)}/rollback`, body).then(started) };
   },
 });

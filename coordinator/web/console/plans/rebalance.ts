@@ -2,7 +2,7 @@ import type { RebalanceOptions, RebalancePlan, TopicDescription } from "api";
 import type { Change } from "../parts/action";
 import { post } from "../parts/api";
 import { namesOf, numberOf } from "../parts/form";
-import { REASON, starter } from "./start";
+import { acceptedEffects, REASON, starter } from "./start";
 
 /** Without a topic, the whole cluster is rebalanced. */
 export const rebalance = (topic?: TopicDescription): Change => ({
@@ -36,6 +36,7 @@ export const rebalance = (topic?: TopicDescription): Change => ({
     };
     const request = { ...options, throttle: throttle ? Math.round(Number(throttle) * 2 ** 20) : ("auto" as const) };
     const { preview } = await post<RebalancePlan>("/v1/plan/rebalance", request);
-    return { preview, run: starter({ kind: "rebalance", ...request, reason }, preview) };
+    const accepted = acceptedEffects(preview);
+    return { preview, run: starter({ kind: "rebalance", ...request, accept_effects: accepted, reason }) };
   },
 });

@@ -12,11 +12,17 @@ export const hasZooKeeper = (): boolean => Boolean(latest.snapshot?.cluster.zook
 export const roles = (): string[] =>
   ["kafka", "controller", "zookeeper"].filter((role) => latest.snapshot?.nodes.some((node) => node.role === role));
 
-/** Returns the members with which a request accepts what its preview has shown. */
-export const consents = (preview?: Preview): Record<string, boolean> =>
-  Object.fromEntries(preview?.accepts.map((member) => [member, true]) ?? []);
-
 export const effectIds = (effects: Effect[] = []): string[] => effects.map(({ id }) => id);
+
+/** Returns the IDs of the effects that the confirmation covers, and of those whose risk the user has `allowed`. */
+export function acceptedEffects(preview?: Preview, allowed: string[] = []): string[] {
+  const risks = [...(preview?.accepts ?? []), ...allowed];
+  return effectIds(preview?.effects?.filter(({ risk = "" }) => risks.includes(risk)));
+}
+
+/** For a request that takes no IDs of effects, returns the members that accept what its preview has shown. */
+const consents = (preview?: Preview): Record<string, boolean> =>
+  Object.fromEntries(preview?.accepts.map((member) => [member, true]) ?? []);
 
 export const started = ({ id }: Operation): Outcome => ({ next: link("operations", { name: id }) });
 
