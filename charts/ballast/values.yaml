@@ -101,7 +101,7 @@ healing: {}  # {deadBrokerAfter: 30m} re-replicates the partitions of one dead b
 # quotas: []
 # groups: [{name: workers, config: {share.auto.offset.reset: earliest}}]
 # confirmAccess: []            # the codes of refused changes to access; each counts once
-# confirmChange: []            # the codes of other refused changes; each counts once
+# confirmChange: []            # the codes of other refusals, such as loss@ or lockout@; each counts once
 
 operations:
   window: ""                   # maintenance window for changed values, in UTC, e.g. "Sat 02:00-05:00"
