@@ -76,7 +76,7 @@ TEST_F(Apply, OfWhatKafkaRefusesEndsAtOneBrokerThatServesAgain) {
     EXPECT_TRUE(faults().all_ready());
     const auto live = apply("kafka.config.log.cleaner.dedupe.buffer.size=1");
     EXPECT_EQ(live.exit_code, 4) << "Kafka says so before anybody restarts";
-    EXPECT_THAT(live.out, HasSubstr("must be at least 1MB"));
+    EXPECT_THAT(live.err, HasSubstr("must be at least 1MB"));
     const auto next = apply("kafka.config.queued.max.requests=700");
     EXPECT_EQ(next.exit_code, 0) << next.out << next.err;
     EXPECT_TRUE(faults().lost().empty());

@@ -88,7 +88,7 @@ TEST_F(Apply, SaysBeforeWhatEachChangeTakes) {
 
 TEST_F(Apply, DoesEachChangeWithNoOtherRestart) {
     const auto apply = [](const std::vector<Change>& changes) {
-        std::vector<std::string> words{"--yes", "--wait", "--allow-unavailable"};
+        std::vector<std::string> words{"--accept-loss", "--wait", "--allow-unavailable"};
         for (const auto& change : changes) {
             words.insert(words.end(), {"--set", change.assignment});
         }

@@ -68,8 +68,8 @@ TEST_F(Upgrade, HasAWayBackUntilItIsFinalAndClientsGoOn) {
     expect_done("upgrade", {"finalize", "--yes", "--wait"});
     expect_version("3.9.2");
     const auto back = cluster().ballast("upgrade", {"--to", "3.8.1"});
-    EXPECT_EQ(back.exit_code, 4) << back.out;
-    EXPECT_THAT(back.out, HasSubstr("cannot be rolled back"));
+    EXPECT_EQ(back.exit_code, 4) << back.out << back.err;
+    EXPECT_THAT(back.err, HasSubstr("cannot be rolled back"));
 
     expect_unnoticed((*load)->finish(), kWaitForHandover);
     EXPECT_TRUE(faults().lost().empty());

@@ -89,9 +89,13 @@ def client_without_an_acl(cluster):
         eventually(lambda: "User:shop ALLOW WRITE sales" in cluster.kafka.acls())
         assert not rows(cluster.ballast("acl missing --for 5s"), "shop")
         eventually(lambda: levels() == before)
-        cluster.ballast(
-            "apply --set security=strict --set authorization.allowEveryoneIfNoAclFound=false --wait"
-        )
+        cluster.ballast("user create bystander")
+        switch = "apply --set security=strict --set authorization.allowEveryoneIfNoAclFound=false --wait"
+        refused = cluster.start(switch)
+        refused.finish(4)
+        (refusal,) = rows(refused.said(), "--allow-lockout")
+        assert "User:bystander" in refusal and "User:shop" not in refusal, refusal
+        cluster.ballast(f"{switch} --allow-lockout")
     writes(cluster, shop, "sales")
     cannot_write(cluster, shop, "kept", NO_RIGHT)
     cluster.kafka.delete_topic("sales")

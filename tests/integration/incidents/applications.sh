@@ -112,7 +112,7 @@ harmful_changes() {
 protective_change() {
   kill "$load" "$counter"
   check "a change that could lose records if it were taken back halts" exits_with 1 'HALTED.*INVALID_RECORD.*not taken back' \
-    ballast apply --set kafka.config.log.cleanup.policy=compact --yes --wait
+    ballast apply --set kafka.config.log.cleanup.policy=compact --accept-loss --wait
   check "it stays on one broker" test "$(takes_large_records)" = 2
   check "a resume continues" ballast operations resume --wait
   check "to all brokers" test "$(takes_large_records)" = 0

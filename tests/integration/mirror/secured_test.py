@@ -293,7 +293,7 @@ class Secured(Mirroring):
 
     def check_failover(self):
         self.source.delete("dr.deleted")
-        self.ballast("topic", "alter", "dr.short", "--config", "retention.ms=86400000", "--yes")
+        self.ballast("topic", "alter", "dr.short", "--config", "retention.ms=86400000", "--accept-loss")
         self.await_problem("dr", "MIRROR_RETENTION_SHORTER", "dr.short (it needs retention.ms=1800000000)")
         self.await_problem("dr", "MIRROR_RECORDS_LOST", "dr.deleted")
         self.ballast("topic", "alter", "dr.large", "--config", "max.message.bytes=100000", "--yes")
@@ -312,7 +312,7 @@ class Secured(Mirroring):
             "the source is known to be lost",
             lambda: "lost:" in self.ballast("mirror", "failover", "dr", "--dry-run", code=None),
         )
-        self.ballast("mirror", "failover", "dr", code=4, says=["--accept-loss"])
+        self.ballast("mirror", "failover", "dr", code=4, says=["records to be lost", "--yes"])
         expected = ["up to 60 records", "repeated: ", "in: dr.short", "oldest record: late in dr.short-0"]
         said = self.ballast("mirror", "failover", "dr", "--accept-loss", says=expected)
         self.assertEqual(len(self.target.unread("orphan", "dr.deleted").split()), 70)

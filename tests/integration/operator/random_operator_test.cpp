@@ -259,7 +259,8 @@ class RandomOperator : public OperatorFixture<RandomOperator> {
                              fmt::format("{}=3600000", kBackoff)});
             }
         }
-        expect_done({"topic", "alter", kAccounts, "--config", "delete.retention.ms=1000", "--yes"});
+        expect_done(
+            {"topic", "alter", kAccounts, "--config", "delete.retention.ms=1000", "--accept-loss"});
         auto values = tombstones;
         for (auto& [key, value] : values) {
             value = "deleted later";

@@ -154,7 +154,7 @@ class Console(ConsoleDriver):
         self.confirm()
         self.see(AS_TEXT, shown=False)
         self.click("Set quota")
-        self.preview("producer_byte_rate 4.* MiB/s", user="app-01", value=5_000_000)
+        self.preview("producer_byte_rate 5 MB/s", user="app-01", value=5_000_000)
         self.confirm()
         self.see("user app-01 producer_byte_rate 5,000,000")
         self.open("events")
@@ -249,7 +249,7 @@ class Console(ConsoleDriver):
     def test_8_other_operations(self):
         self.open("topics", name="orders")
         self.click("Rebalance")
-        self.preview(r"reassign 12 partitions.*kafka-0 .* -> .*Replicas will be deleted", replicas=2)
+        self.preview(r"reassign 12 partitions.*kafka-0 .* -> .*from 3 to 2.*Needs a confirmation", replicas=2)
         self.check_looks("rebalance")
         for page, label, values, says in (
             ("operations", "Scale", {"replicas": 2}, "Refused"),

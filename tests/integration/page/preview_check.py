@@ -161,7 +161,15 @@ class Previews(PreviewDriver):
         )
         self.compare(
             "harmful",
-            "0 of 50 partitions",
+            "[1-3] of 50 partitions",
+            *reset,
+            "group reset audit --topic sparse:0,2 --topic skew --to-latest",
+            to="latest",
+            topics="sparse:0,2, skew",
+        )
+        self.compare(
+            "empty",
+            "audit already has these offsets",
             *reset,
             "group reset audit --topic sparse:0,2 --topic skew --to-earliest",
             topics="sparse:0,2, skew",
@@ -268,7 +276,8 @@ class Previews(PreviewDriver):
             "refused", "99 is not installed", f"kafka.version={'3.9' if has_zookeeper() else '4.4'}.99"
         )
         self.configure("harmless", "would join", f"kafka.replicas={len(brokers()) + 1}")
-        longer = ask("apply --set kafka.config.log.retention.ms=1209600000 --wait --yes")["operation"]["id"]
+        two_weeks = "kafka.config.log.retention.ms=1209600000"
+        longer = ask(f"apply --set {two_weeks} --wait --accept-loss")["operation"]["id"]
         self.compare(
             "harmful",
             "14d.* -> default.*may lose records",
@@ -316,7 +325,7 @@ class Previews(PreviewDriver):
         self.compare("harmless", "issue certificates", SECURITY, "Rotate certificates", "certificates rotate")
         self.compare(
             "harmful",
-            "reassign 4 partitions.*Replicas will be deleted",
+            "reassign 4 partitions.*from 3 to 2.*needs a confirmation",
             ("topics", "sparse"),
             "Rebalance",
             "rebalance --topic sparse --replication-factor 2",
@@ -468,7 +477,7 @@ class Previews(PreviewDriver):
         quotas = {quota["user"]: quota["quotas"] for quota in ask("quota list")["quotas"]}
         self.assertEqual(quotas["shop"]["request_percentage"], 0.5)
         self.dialog_lines(("topics",), "Create topic", name="new", partitions=0)
-        self.see("Refused: “Partitions”: must be from 1")
+        self.see("Refused: “Partitions”: must be an integer from 1")
 
 
 main()

@@ -31,6 +31,7 @@ REWRITES = [
     (r"`| --(name|dir) [^\s`]+", ""),
     (r"^(error|refused|needs (--[a-z-]+|“.*?”)): ", "refused: "),
     (r"only the cli and the api can go ahead anyway\.$", ""),
+    (r" without a terminal, add --[a-z-]+( and --[a-z-]+)*\.$", ""),
     (r"^warning: this may lose records", "this may lose records"),
     (r"^\d+\. ", ""),
     (r"^(warning|refused): (--set )?\S+: (?=kafka\.\S+: )", r"\1: "),

@@ -32,10 +32,10 @@ write_config() {
   [ -n "$token" ] || die 1 "$token_file has no operator's token"
   (umask 077 && printf 'headers = { Authorization = "Bearer %s" }\n' "$token" >"$1")
   # A schema cannot say which YAML is a valid configuration, or which rebalance options go together.
-  # apply_test and reassignments_test send accepted requests to these three routes.
+  # apply_test, reassignments_test, repair_test and the dashboard's tests send accepted requests to these routes.
   cat >>"$1" <<'TOML'
 [[operations]]
-include-path = ["/v1/diff", "/v1/operations", "/v1/plan/rebalance"]
+include-path = ["/v1/apply", "/v1/diff", "/v1/operations", "/v1/plan/apply", "/v1/plan/drift/reset", "/v1/plan/rebalance"]
 checks.positive_data_acceptance.expected-statuses = ["2xx", "401", "403", "404", "409", "422", "429"]
 
 # One broker is stopped, and 502 is the documented response for it.

@@ -97,7 +97,7 @@ TEST(SizingKRaft, ChangesMinIsrAlsoWithoutTheJournal) {
     }
     ASSERT_FALSE(cluster.start(2, ", num.io.threads: 10"))
         << "a lower min ISR needs a confirmation";
-    ASSERT_TRUE(cluster.start(2, ", num.io.threads: 10", {"--yes"}));
+    ASSERT_TRUE(cluster.start(2, ", num.io.threads: 10", {"--accept-loss"}));
     EXPECT_TRUE(eventually([&] { return cluster.min_isr() == "1"; }));
     EXPECT_TRUE(eventually([&] { return cluster.setting("kafka-0", "num.io.threads") == "10"; }));
     cluster.run("drift");
