@@ -16,6 +16,8 @@
 
 namespace ballast {
 
+class KafkaAdmin;
+
 // Used on one thread that may block, never on the event loop.
 struct AdminCluster {
     std::string name;
@@ -37,6 +39,7 @@ struct AdminCluster {
     // By topic, where that operation has Kafka list the old and the new replicas together.
     std::map<std::string, std::int32_t> planned_factors = {};
     std::map<std::string, std::string> maintenances = {};  // The unfinished ones' IDs, by host.
+    KafkaAdmin* kafka = nullptr;  // If it is set, a pass over the declarations uses it for Kafka.
     // The event is written when the call returns, so it survives a crash after that.
     std::function<void(const std::string&)> record_event = [](const std::string&) {};
 };

@@ -147,6 +147,15 @@ net::awaitable<Preview> add_scaling(ApiParts& parts, const ChangePlan& plan, boo
         .rest = {.configuration = plan.configures() ? to_yaml(plan.wanted) : ""}};
     auto answer =
         co_await staged_plan_answer(parts, wanted, scale_body(scaling.role, scaling.replicas));
+    if (const auto* const earlier = parts.operations.book().find(plan.continues);
+        earlier != nullptr && answer) {
+        diff.scale.edit().plan = api::StagedPlan{
+            .goal = plan_message(OperationKind::scale, {earlier->staged->goal}).goal,
+            .details = answer->details,
+            .node_control = answer->node_control};
+        co_return Preview{
+            .summary = {fmt::format("This continues {}, which has the same goal.", earlier->id)}};
+    }
     const bool is_unsafe = answer && *answer->refusal->code == "NOT_SAFE";
     const Objection downtime{"NOT_SAFE", is_unsafe ? *answer->refusal->message : "",
                              row_of(Risk::unavailable).member};
@@ -203,6 +212,9 @@ net::awaitable<Response> diff_response(ApiParts& parts, FileParts file, Asker as
         append_lines(preview.notes, std::exchange(preview.steps, {}));
     }
     add_part(preview, scaling);
+    if (!file.allowed) {
+        preview.notes.push_back(file.allowed.error().message);
+    }
     if (const auto current = check_base(parts, *plan, request.work.document.against); !current) {
         add_refusal(current.error(), preview);
     } else if (request.is_file) {

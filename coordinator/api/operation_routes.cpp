@@ -320,6 +320,13 @@ net::awaitable<Result<std::string>> configuration_before(ApiParts& parts, std::s
             "a migration cannot be rolled back with this command; run `ballast migrate revert`",
             "NOTHING_TO_DO");
     }
+    if (operation->staged && operation->staged->goal.configures) {
+        co_return fail(
+            ErrorKind::refused,
+            id + " also changed the number of nodes, so it cannot be rolled back; find the earlier "
+                 "configuration with `ballast revisions list`, and apply that",
+            "NOTHING_TO_DO");
+    }
     const auto change = operation->work.document;
     if (change.revision.empty()) {
         co_return fail(ErrorKind::refused, id + " did not change the cluster configuration",

@@ -25,9 +25,9 @@ namespace {
 
 using document::Document;
 
-// One role may change its number of nodes. The settings may change with it, but not the other keys
-// that say which brokers there are.
-std::optional<Scaling> find_scaling(const Document& present, const Document& wanted) {
+// One role may change its number of nodes. In a whole file, the settings may change with it, but
+// not the other keys that say which brokers there are.
+std::optional<Scaling> find_scaling(const Document& present, const Document& wanted, bool is_file) {
     const auto differs = [&](Role role) {
         return replicas_of(present, role) != replicas_of(wanted, role);
     };
@@ -45,7 +45,7 @@ std::optional<Scaling> find_scaling(const Document& present, const Document& wan
     if (std::ranges::count_if(differences, is_of_members) != 1 ||
         (role == Role::controller && is_combined(wanted)) ||
         (differences.size() > 1 &&
-         (splits || present.kafka.pools != wanted.kafka.pools ||
+         (!is_file || splits || present.kafka.pools != wanted.kafka.pools ||
           has_zookeeper(present) != has_zookeeper(wanted) || is_migrating(wanted)))) {
         return std::nullopt;
     }
@@ -125,11 +125,11 @@ void add_scaling_notes(const ChangePlan& plan, const ClusterView& view, api::Nam
 
 }  // namespace
 
-ChangePlan plan_members(Document present, Document wanted, bool may_scale) {
-    ChangePlan plan{.scaling = find_scaling(present, wanted),
+ChangePlan plan_members(Document present, Document wanted, const OperationRequest& request) {
+    ChangePlan plan{.scaling = find_scaling(present, wanted, request.is_file),
                     .against = document::revision(present),
                     .revision = document::revision(wanted)};
-    plan.scales = may_scale && plan.scaling;
+    plan.scales = request.accepts_scale && plan.scaling;
     if (plan.scales && document::changes(present, wanted).size() == 1) {
         wanted = present;
     } else if (plan.scales && plan.scaling->leaving.empty()) {

@@ -37,6 +37,7 @@ struct ChangePlan {
     // It is set if a scaling could make the change. Unless `scales`, that is refused in `change`.
     std::optional<Scaling> scaling = {};
     bool scales = false;
+    std::string continues = {};  // This unfinished operation makes the scaling already.
     guard::Effects effects = {};
     std::optional<OlderBase> base = {};
     std::vector<document::Problem> warnings = {};  // of the validation of `wanted`
@@ -46,8 +47,9 @@ struct ChangePlan {
     bool configures() const { return !change.differences.empty(); }
 };
 
-// Finds a changed number of nodes, and if `may_scale`, separates it from the settings.
-ChangePlan plan_members(document::Document present, document::Document wanted, bool may_scale);
+// Finds a changed number of nodes, and if the request accepts that, separates it from the settings.
+ChangePlan plan_members(document::Document present, document::Document wanted,
+                        const OperationRequest& request);
 
 // The effects of the scaling itself.
 guard::Effects effects_of(const Scaling& scaling);

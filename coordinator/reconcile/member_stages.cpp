@@ -337,9 +337,11 @@ Decision cancel_member_change(const StageInput& input) {
             return started;
         }
     }
-    return Decision::done(
-        fmt::format("the new nodes remain in the cluster ({}); {}", join(goal.joining, ", "),
-                    goal.pools ? "`ballast rebalance` moves replicas to them" : again));
+    return Decision::done(fmt::format("the new nodes remain in the cluster ({}); {}",
+                                      join(goal.joining, ", "),
+                                      goal.pools || (goal.configures && goal.role == Role::kafka)
+                                          ? "`ballast rebalance` moves replicas to them"
+                                          : again));
 }
 
 Decision change_votes(const StageInput& input, OperationKind kind, std::vector<std::string> nodes) {

@@ -346,7 +346,7 @@ std::vector<Stage> member_stages(const Goal& goal) {
 
 }  // namespace
 
-// New settings may need the new nodes, and a scale-in may need the new settings.
+// New settings may need the new nodes. Before a scale-in, they can still be taken back.
 std::vector<Stage> scale_stages(const Goal& goal) {
     auto stages = member_stages(goal);
     if (goal.configures) {

@@ -40,7 +40,8 @@ PassAnswer pass_answer(DeclarationReport report, const PassOptions& options) {
 
 Result<PassAnswer> answer_with_pass(const AdminCluster& cluster, DeclarationStore& store,
                                     PassOptions options) {
-    ClusterKafka kafka(cluster);
+    ClusterKafka brokers(cluster);
+    KafkaAdmin& kafka = cluster.kafka != nullptr ? *cluster.kafka : brokers;
     options.active_operation = cluster.active_operation;
     options.holds_topics = cluster.holds_topics;
     TRY(auto report, run_declaration_pass(store, kafka, SystemClock(), options));
@@ -59,13 +60,13 @@ Result<PassAnswer> replace_declarations(const AdminCluster& cluster, document::D
     TRY(const auto store, open_declarations(cluster, StoreUse::changes));
     const auto stored =
         against.empty() ? document::Declarations() : read_declarations(cluster.folder);
-    TRY_VOID(check_may_declare(cluster.folder, stored.value_or(document::Declarations()), wanted,
-                               against));
+    TRY_VOID(check_not_kept_by_chart(cluster.folder, wanted));
+    TRY_VOID(check_declarations_base(stored.value_or(document::Declarations()), wanted, against));
     return answer_with_pass(cluster, *store, {.file = std::move(wanted)});
 }
 
-Result<void> check_may_declare(const ClusterFolder& folder, const document::Declarations& stored,
-                               const document::Declarations& wanted, const std::string& against) {
+Result<void> check_not_kept_by_chart(const ClusterFolder& folder,
+                                     const document::Declarations& wanted) {
     TRY(const auto release, read_release(folder));
     if (release && read_file(folder.root / kChartDeclarations) != document::to_yaml(wanted)) {
         return fail(ErrorKind::refused,
@@ -73,6 +74,25 @@ Result<void> check_may_declare(const ClusterFolder& folder, const document::Decl
                     "values: change them there and run `helm upgrade` with -f",
                     "KEPT_BY_CHART");
     }
+    return {};
+}
+
+Result<void> check_declarations_usable(const AdminCluster& cluster) {
+    TRY(const auto store, open_declarations(cluster, StoreUse::reads));
+    TRY(const auto state, DeclaredState::load(*store));
+    if (!state.declared || state.record.standing == Standing::outdated) {
+        return fail(
+            ErrorKind::refused,
+            "this change adjusts the stored declarations, which may be outdated; send a file "
+            "that has all of your current declarations",
+            "DECLARATIONS_OUTDATED");
+    }
+    return {};
+}
+
+Result<void> check_declarations_base(const document::Declarations& stored,
+                                     const document::Declarations& wanted,
+                                     const std::string& against) {
     if (const auto digest = digest_of(stored);
         !against.empty() && against != digest && digest_of(wanted) != digest) {
         return fail(

@@ -23,13 +23,20 @@ Result<PassAnswer> answer_with_pass(const AdminCluster& cluster, DeclarationStor
                                     PassOptions options);
 Result<PassAnswer> preview_declarations(const AdminCluster& cluster, document::Declarations wanted,
                                         bool validates);
-// Errors also: as check_may_declare().
+// Errors also: CHANGED_MEANWHILE, KEPT_BY_CHART.
 Result<PassAnswer> replace_declarations(const AdminCluster& cluster, document::Declarations wanted,
                                         const std::string& against);
 
+// Errors: refused (KEPT_BY_CHART).
+Result<void> check_not_kept_by_chart(const ClusterFolder& folder,
+                                     const document::Declarations& wanted);
+// Whether new declarations may be derived from the stored ones. Errors: refused
+// (DECLARATIONS_OUTDATED).
+Result<void> check_declarations_usable(const AdminCluster& cluster);
 // `against` is the digest of the declarations that `wanted` is based on, or empty. Errors: refused
-// (CHANGED_MEANWHILE, KEPT_BY_CHART).
-Result<void> check_may_declare(const ClusterFolder& folder, const document::Declarations& stored,
-                               const document::Declarations& wanted, const std::string& against);
+// (CHANGED_MEANWHILE).
+Result<void> check_declarations_base(const document::Declarations& stored,
+                                     const document::Declarations& wanted,
+                                     const std::string& against);
 
 }  // namespace ballast

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/base/collect.hpp"
 #include "common/base/display_width.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
@@ -203,8 +204,14 @@ Result<int> send_file(const FileQuestion& question, const Accepted& accepted, co
                 accepted, read);
     const auto waiting = read_waiting(read);
     const auto& scale = question.diff.scale->plan;
+    // A scaling writes bundles before its request.
+    auto obstacles = scale.is_set() ? *question.diff.preview : Preview();
+    std::erase_if(obstacles.refusals,
+                  [](const Objection& one) { return one.code == "DECLARATION_REFUSED"; });
+    TRY_VOID(check_not_refused(obstacles));
     std::optional<Result<api::FileResult>> result;
     DeclarationRounds declarations(terminal);
+    declarations.skip_notes_of(*question.diff.declarations);
     const auto send = [&](const Coordinator& server) -> Result<api::Operation> {
         result = api::read<api::FileResult>(
             post_once(server, "/v1/apply", api::write(request), kTwoPasses));
@@ -364,6 +371,15 @@ int run_apply(const DocumentChoice& document, const Reader& read, const ClusterC
         return report_error(
             terminal,
             {ErrorKind::unreachable, "the declarations could not be compared with Kafka", {}});
+    }
+    // A dry run is also the check of the clients before an upgrade.
+    auto of_clients = to_vector(*diff.preview->effects, effect_of_message);
+    std::erase_if(of_clients, [](const guard::Effect& one) {
+        return one.risk() != Risk::client_errors && one.risk() != Risk::lockout;
+    });
+    if (const auto checked = guard::check_risks(of_clients, read_consent(read));
+        code && is_dry_run && !checked) {
+        return report_refused(checked.error(), terminal);
     }
     return code ? *code : report_not_applied(code.error(), diff, choice, terminal);
 }

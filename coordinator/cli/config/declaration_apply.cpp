@@ -37,6 +37,15 @@ Result<void> check_declarations_current(const Coordinator& coordinator) {
     return {};
 }
 
+void DeclarationRounds::skip_notes_of(const api::DeclarationReport& planned) {
+    for (const auto& line : *planned.overrides) {
+        shown_.insert("override: " + line);
+    }
+    for (const auto& line : planned.drift) {
+        shown_.insert("drift: " + line);
+    }
+}
+
 void DeclarationRounds::show(api::DeclarationReport latest) {
     const auto print_news = [&](const char* label, const api::Names& lines, api::Names all = {}) {
         for (const auto& line : lines) {

@@ -26,6 +26,8 @@ class DeclarationRounds {
   public:
     explicit DeclarationRounds(Terminal& terminal) : terminal_(terminal) {}
 
+    // A preview has printed its overrides and its drift.
+    void skip_notes_of(const api::DeclarationReport& planned);
     void show(api::DeclarationReport latest);
     // Returns the exit code, which is 4 if some are refused.
     int report_refusals() const;

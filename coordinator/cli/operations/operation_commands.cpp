@@ -238,7 +238,7 @@ CommandSpec rollback_spec() {
             "one, with the same safety checks as `ballast apply`. It also undoes a cancelled or "
             "failed apply on the nodes that it has already changed. The rollback is refused if "
             "another configuration has been applied since.\nA rollback that can lose records, for "
-            "example by restoring a shorter retention, needs a confirmation or --yes. One that "
+            "example by restoring a shorter retention, needs --accept-loss. One that "
             "weakens security needs --allow-less-security.",
             {"ballast operations rollback apply-3 --wait", "Undo the change that apply-3 made"}),
         "the rollback has started; with --wait, it is done",

@@ -83,11 +83,19 @@ Result<int> run_change(const Review& review, const Reader& read, Terminal& termi
     terminal.result()["preview"] = api::write(review.preview);
 
     auto shown = review.preview;
-    std::erase_if(shown.refusals, [&](const Objection& one) {
-        // A declaration that is refused does not hold up the others.
-        return (!one.option.empty() && read.flag(flag_for(one.option).substr(2).c_str())) ||
-               (!is_dry_run && one.code == "DECLARATION_REFUSED");
-    });
+    shown.refusals.clear();
+    bool needs_ids = !shown.confirmation.empty() || !shown.losses.empty();
+    for (const auto& one : review.preview.refusals) {
+        const auto risk = risk_of_member(one.option);
+        needs_ids = needs_ids || risk == Risk::less_security || risk == Risk::client_errors;
+        if (!one.option.empty() && read.flag(flag_for(one.option).substr(2).c_str())) {
+            if (risk != Risk::none && std::ranges::count(shown.warnings, one.message) == 0) {
+                shown.warnings.push_back(one.message);
+            }
+        } else if (is_dry_run || one.code != "DECLARATION_REFUSED") {  // It holds up no other one.
+            shown.refusals.push_back(one);
+        }
+    }
     if (open.empty() && shown.effects.is_set()) {
         shown.confirmation.clear();
     }
@@ -99,7 +107,7 @@ Result<int> run_change(const Review& review, const Reader& read, Terminal& termi
     if (shown.changes_nothing && !review.is_sent_anyway) {
         return kExitDone;
     }
-    if (!shown.effects.is_set() && !shown.confirmation.empty()) {
+    if (needs_ids && !shown.effects.is_set()) {
         return std::unexpected(outdated_for_consents());
     }
     // Otherwise the request itself reports the refusals that still hold.

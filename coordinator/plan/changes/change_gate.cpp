@@ -25,8 +25,12 @@ guard::Effects effects_of(const DocumentChange& change) {
         }
     }
     if (!change.blocks_writes.empty()) {
+        const auto raised = std::ranges::find_if(change.differences, [](const auto& one) {
+            return one.parts.key.ends_with(guard::kMinIsrKey);
+        });
         effects.push_back({.kind = guard::EffectKind::locks_clients_out,
                            .key = guard::kMinIsrKey,
+                           .to = raised == change.differences.end() ? "" : raised->parts.after,
                            .message = change.blocks_writes,
                            .asks = Risk::unavailable});
     }

@@ -26,10 +26,10 @@ std::string silence_key(const std::string& topic) {
 }
 
 guard::Effects cut_off_effects(const document::Document& from, const document::Document& to,
-                               const ListenerClients& clients) {
+                               const ListenerUse& use) {
     const auto cut_off = cut_off_listeners(from, to);
     guard::Effects effects;
-    for (const auto& [listener, libraries] : clients) {
+    for (const auto& [listener, libraries] : use.libraries) {
         if (std::ranges::count(cut_off, listener) > 0) {
             effects.push_back({.kind = guard::EffectKind::locks_clients_out,
                                .object = "listener " + listener,
@@ -41,8 +41,13 @@ guard::Effects cut_off_effects(const document::Document& from, const document::D
                                .errors = {login_key(listener)}});
         }
     }
-    // Missing writes name no listener, so they are excused only if no other client is connected.
-    if (!effects.empty() && effects.size() == clients.size()) {
+    // Missing writes name no listener, so they are excused only if no other listener is in use.
+    const auto is_cut_off = [&](const std::string& name) {
+        return std::ranges::count(cut_off, name) > 0;
+    };
+    if (!effects.empty() && use.is_complete && effects.size() == use.libraries.size() &&
+        std::ranges::all_of(use.with_logins, is_cut_off) &&
+        std::ranges::all_of(use.with_unnamed, is_cut_off)) {
         effects.back().errors.push_back(silence_key("*"));
     }
     return effects;
@@ -56,7 +61,7 @@ bool ends_default_access(const document::Document& from, const document::Documen
 }
 
 guard::Effects denial_effects(const document::Document& from, const document::Document& to,
-                              const std::set<std::string>& in_use, KnownPrincipals principals) {
+                              const ListenerUse& use, KnownPrincipals principals) {
     constexpr std::size_t kMostShown = 5;
     auto& [users, allowed] = principals;
     if (!ends_default_access(from, to) || allowed.contains("User:*")) {
@@ -73,7 +78,9 @@ guard::Effects denial_effects(const document::Document& from, const document::Do
     std::set<std::string> denied;
     std::set<std::string> used;
     for (const auto& listener : listeners) {
-        if (!in_use.contains(listener.name) || std::ranges::count(cut_off, listener.name) > 0) {
+        const bool is_used = !use.is_complete || use.libraries.contains(listener.name) ||
+                             use.with_logins.contains(listener.name);
+        if (!is_used || std::ranges::count(cut_off, listener.name) > 0) {
             continue;
         }
         for (const auto& principal :
@@ -91,9 +98,9 @@ guard::Effects denial_effects(const document::Document& from, const document::Do
              .object = "the authorizer",
              .to = fmt::to_string(fmt::join(denied, "\n")),
              .message = fmt::format(
-                 "clients use listener {}, and no ACL allows {} anything; declare their "
+                 "clients {} listener {}, and no ACL allows {} anything; declare their "
                  "ACLs first, or find them with `ballast acl missing` (see docs/security.md)",
-                 fmt::join(used, ", "),
+                 use.is_complete ? "use" : "may use", fmt::join(used, ", "),
                  denied.contains("*") ? "anybody" : first_few(denied, kMostShown)),
              .asks = Risk::lockout,
              .errors = to_vector(denied, denial_key)}};

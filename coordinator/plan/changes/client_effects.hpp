@@ -14,8 +14,13 @@
 
 namespace ballast::coordinator {
 
-// The libraries that have connections, by listener.
-using ListenerClients = std::map<std::string, std::set<std::string>>;
+// By the names of the listeners.
+struct ListenerUse {
+    std::map<std::string, std::set<std::string>> libraries = {};  // They have connections.
+    std::set<std::string> with_logins = {};   // A client has logged in since a broker started.
+    std::set<std::string> with_unnamed = {};  // These connections may be health checks.
+    bool is_complete = true;                  // Every broker that serves has answered.
+};
 
 // These keys stand for the errors of a listener or a principal in ClientCheck::accepted. The name
 // "*" is any principal or topic.
@@ -25,7 +30,7 @@ std::string silence_key(const std::string& topic);
 
 // One effect for each listener whose clients must come in another way.
 guard::Effects cut_off_effects(const document::Document& from, const document::Document& to,
-                               const ListenerClients& clients);
+                               const ListenerUse& use);
 
 // Whether the authorizer will deny what no ACL allows, and does not yet.
 bool ends_default_access(const document::Document& from, const document::Document& to);
@@ -35,8 +40,8 @@ struct KnownPrincipals {
     std::set<std::string> allowed;  // They have an allow ACL, or one is declared.
 };
 
-// The lockout of the clients of the listeners `in_use` whose principal may have no ACL at all.
+// The lockout of present and earlier clients whose principal may have no ACL at all.
 guard::Effects denial_effects(const document::Document& from, const document::Document& to,
-                              const std::set<std::string>& in_use, KnownPrincipals principals);
+                              const ListenerUse& use, KnownPrincipals principals);
 
 }  // namespace ballast::coordinator

@@ -111,11 +111,6 @@ net::awaitable<std::vector<std::string>> directories_in_use(GateParts& parts) {
     co_return std::vector(directories.begin(), directories.end());
 }
 
-struct ListenerUse {
-    ListenerClients connected;
-    std::set<std::string> used;  // A client is connected there, or has logged in earlier.
-};
-
 net::awaitable<Result<std::vector<kafka::Acl>>> read_present_acls(agent_api::Agent& agent) {
     const kafka::CallLimit call{.time = kReviewQuestion,
                                 .response_bytes = kafka::kMaxMetadataFrame};
@@ -128,8 +123,7 @@ net::awaitable<Result<std::vector<kafka::Acl>>> read_present_acls(agent_api::Age
     co_return std::move(acls).value_or(std::vector<kafka::Acl>());
 }
 
-// Only clients that name their library or log in count, which tells them from health checks. The
-// search ends at a silent broker, because each further one would delay the answer.
+// The search ends at a silent broker, because each further one would delay the answer.
 net::awaitable<ListenerUse> find_listener_use(GateParts& parts, document::Document present) {
     auto listeners = document::further_listeners(present.kafka);
     listeners.push_back(document::clients_listener(present.kafka));
@@ -143,22 +137,27 @@ net::awaitable<ListenerUse> find_listener_use(GateParts& parts, document::Docume
             continue;
         }
         const auto clients = co_await read_connected_clients(*agent, kReviewQuestion);
-        if (!clients) {
+        const auto logins = clients ? co_await read_listeners_with_logins(*agent, kReviewQuestion)
+                                    : std::unexpected(clients.error());
+        if (!logins) {
+            use.is_complete = false;
             break;
         }
         for (const auto& client : *clients) {
-            if (const auto listener = find(client.listener); listener != listeners.end() &&
-                                                             client.software != "unknown" &&
-                                                             client.software != "ballast") {
-                use.connected[listener->name].insert(client.software + " " + client.version);
-                use.used.insert(listener->name);
+            const auto listener = find(client.listener);
+            if (listener == listeners.end() || client.software == "ballast") {
+                continue;
+            }
+            if (client.software == "unknown") {
+                use.with_unnamed.insert(listener->name);
+            } else {
+                use.libraries[listener->name].insert(client.software + " " + client.version);
             }
         }
-        const auto logins = co_await read_listeners_with_logins(*agent, kReviewQuestion);
-        for (const auto& one : logins.value_or(std::set<std::string>())) {
+        for (const auto& one : *logins) {  // Kafka also counts each connection without a login.
             if (const auto listener = find(one);
                 listener != listeners.end() && !listener->authentication.empty()) {
-                use.used.insert(listener->name);
+                use.with_logins.insert(listener->name);
             }
         }
     }
@@ -249,10 +248,10 @@ net::awaitable<guard::Effects> find_client_effects(GateParts& parts, document::D
         co_return effects;
     }
     const auto use = co_await find_listener_use(parts, from);
-    std::ranges::move(cut_off_effects(from, to, use.connected), std::back_inserter(effects));
-    if (!use.used.empty() && ends_default_access(from, to)) {
+    std::ranges::move(cut_off_effects(from, to, use), std::back_inserter(effects));
+    if (ends_default_access(from, to)) {
         auto principals = co_await find_principals(parts, std::move(declared));
-        std::ranges::move(denial_effects(from, to, use.used, std::move(principals)),
+        std::ranges::move(denial_effects(from, to, use, std::move(principals)),
                           std::back_inserter(effects));
     }
     co_return effects;

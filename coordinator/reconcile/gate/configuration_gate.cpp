@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <algorithm>
 #include "common/base/advice.hpp"
+#include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/document/listener_pairs.hpp"
@@ -12,6 +13,7 @@
 #include "coordinator/guard/effect.hpp"
 #include "coordinator/guard/risky_settings.hpp"
 #include "coordinator/operations/clients/client_check.hpp"
+#include "coordinator/operations/kinds.hpp"
 #include "coordinator/operations/restarts/next_document.hpp"
 #include "coordinator/plan/changes/change_gate.hpp"
 #include "coordinator/plan/changes/controller_switch.hpp"
@@ -258,6 +260,19 @@ net::awaitable<Gated<void>> check_settings(GateParts& parts, const ChangePlan& p
     co_return Gated<void>();
 }
 
+std::string subject_of_scaling(const Scaling& scaling) {
+    return subject_of(
+        parse_json(scale_body(scaling.role, scaling.replicas)).value_or(Json::Value()));
+}
+
+std::string find_same_scaling(const OperationBook& book, const Scaling& scaling) {
+    const auto found = std::ranges::find_if(book.all(), [&](const Operation& one) {
+        return !is_over(one.state) && one.state != OperationState::cancelling &&
+               one.subject == subject_of_scaling(scaling);
+    });
+    return found == book.all().end() ? "" : found->id;
+}
+
 // What would stop the stage for the settings is refused before the first node joins or leaves.
 net::awaitable<Gated<OperationRequest>> settle_scaling(GateParts& parts, const ChangePlan& plan,
                                                        OperationRequest request) {
@@ -276,6 +291,7 @@ net::awaitable<Gated<OperationRequest>> settle_scaling(GateParts& parts, const C
     auto body = scale_body(plan.scaling->role, plan.scaling->replicas,
                            request.work.options.allow_unavailable);
     request.work = {.kind = OperationKind::scale};
+    request.subject = subject_of_scaling(*plan.scaling);
     co_return co_await settle_staged(parts, std::move(request), std::move(body));
 }
 
@@ -299,7 +315,7 @@ net::awaitable<Gated<ChangePlan>> plan_change(GateParts& parts, OperationRequest
     if (asker == Asker::cluster) {
         keep_ignored_listener_settings(text, *current, reading.document);
     }
-    auto plan = plan_members(*current, reading.document, request.accepts_scale);
+    auto plan = plan_members(*current, reading.document, request);
     plan.warnings = std::move(reading.warnings);
     if (revisions) {
         plan.base = find_older_base(*revisions, base, *current, reading.document);
@@ -308,7 +324,9 @@ net::awaitable<Gated<ChangePlan>> plan_change(GateParts& parts, OperationRequest
     auto& wanted = plan.wanted;
     auto& change = plan.change;
     if (plan.scales && document::changes(present, wanted).empty()) {
-        plan.effects = effects_of(*plan.scaling);
+        plan.continues =
+            request.is_file ? find_same_scaling(parts.operations.book(), *plan.scaling) : "";
+        plan.effects = plan.continues.empty() ? effects_of(*plan.scaling) : guard::Effects();
         co_return plan;
     }
     change = co_await change_to(parts, present, wanted);

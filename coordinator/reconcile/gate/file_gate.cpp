@@ -40,18 +40,20 @@ net::awaitable<Result<api::DeclarationReport>> run_pass(
     co_return std::move(done.report);
 }
 
-// The journal keeps the text for another attempt unless the declarations are stored or refused.
+// The journal keeps the text for another attempt unless the declarations are stored or refused. If
+// they are refused, the settings must not go ahead without them.
 net::awaitable<void> note_stored(GateParts& parts, std::string id, Result<void> stored) {
     if (!stored && stored.error().kind != ErrorKind::refused &&
         stored.error().kind != ErrorKind::invalid) {
         co_return;
     }
     (void)co_await parts.operations.change(id, [&](Operation& operation) {
-        operation.rest.declarations.reset();
-        if (!stored) {
-            operation.tell(parts.clock.wall(),
-                           "warning: the declarations of the file were not applied: " +
-                               stored.error().message);
+        if (!std::exchange(operation.rest.declarations, std::nullopt) || stored) {
+            return;
+        }
+        const auto why = "the declarations of the file were not applied: " + stored.error().message;
+        if (!apply(operation, OperationEvent::cancel, parts.clock.wall(), why)) {
+            operation.tell(parts.clock.wall(), "warning: " + why);
         }
     });
 }
@@ -86,9 +88,18 @@ std::unique_ptr<bool, void (*)(bool*)> take_turn(GateParts& parts) {
 net::awaitable<Gated<std::optional<Operation>>> begin_for_file(GateParts& parts,
                                                                const FileParts& file) {
     // Declarations alone need no operation, and so nothing of what an operation needs.
-    if (file.has_same_settings) {
+    if (const auto& book = parts.operations.book();
+        file.has_same_settings || book.active() != nullptr) {
         CO_TRY(const auto plan, co_await plan_change(parts, file.request, Asker::person));
-        if (!plan.configures()) {
+        if (const auto* const earlier = book.find(plan.continues)) {
+            const auto resumed = acts(earlier->state)
+                                     ? Result<Operation>(*earlier)
+                                     : co_await parts.operations.steer(
+                                           earlier->id, OperationEvent::resume, file.request.by);
+            co_return resumed ? Gated<std::optional<Operation>>(*resumed)
+                              : refused(resumed.error());
+        }
+        if (!plan.configures() && !plan.scales) {
             co_return std::nullopt;
         }
     }
@@ -129,10 +140,12 @@ net::awaitable<Gated<FileParts>> split_file(GateParts& parts, OperationRequest r
         // A file that has not changed its base leaves the newer declarations of somebody else
         // alone.
         if (digest == digest_of(file.stored) ? is_given : digest != against) {
-            if (const auto may = check_may_declare(cluster.folder, file.stored, declared, against);
-                !may) {
-                checked = refused(may.error());
+            auto may = check_declarations_base(file.stored, declared, against);
+            if (may && !is_given) {
+                may = check_declarations_usable(cluster);
             }
+            checked = may ? Gated<void>() : refused(may.error());
+            file.allowed = check_not_kept_by_chart(cluster.folder, declared);
             file.declared = std::move(declared);
         }
         wanted.name = wanted.name.empty() ? present->name : wanted.name;
@@ -184,6 +197,9 @@ net::awaitable<Gated<AppliedFile>> apply_file(GateParts& parts, OperationRequest
         co_return AppliedFile{.operation = std::move(known)};
     }
     CO_TRY(const auto file, co_await split_file(parts, std::move(request), std::move(against)));
+    if (!file.allowed) {
+        co_return refused(file.allowed.error());
+    }
     AppliedFile applied;
     CO_TRY(applied.operation, co_await begin_for_file(parts, file));
     if (!file.declared) {

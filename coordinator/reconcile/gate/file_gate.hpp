@@ -21,6 +21,7 @@ struct FileParts {
     std::optional<document::Declarations> declared = {};  // Without them, the stored ones stay.
     std::vector<document::Problem> warnings = {};
     bool has_same_settings = false;
+    Result<void> allowed = {};  // With an error, the file can only be previewed.
 };
 
 // `against` is the digest of the declarations that the file is based on, or empty. Errors:

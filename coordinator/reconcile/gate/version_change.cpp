@@ -150,13 +150,13 @@ net::awaitable<guard::Effects> find_clients_cut_off(GateParts& parts, document::
     }
     auto lines = clients_cut_off_by(to, connected, requests);
     if (!unknown.empty()) {
-        lines.push_back(std::move(unknown));
+        lines.push_back(unknown);
     }
     const auto logins = to_vector(listeners_with_old_clients(connected), login_key);
     co_return to_vector(lines, [&](const std::string& line) {
         return guard::Effect{.kind = guard::EffectKind::locks_clients_out,
                              .object = "the clients that Kafka 4 rejects",
-                             .to = join(logins, ","),
+                             .to = line == unknown ? "unknown" : join(logins, ","),
                              .message = line,
                              .asks = Risk::client_errors,
                              .errors = logins};

@@ -16,3 +16,5 @@ if(NOT BALLAST_SANITIZE)
   add_test(NAME declarations_simulation.long COMMAND declarations_simulation --histories 10000)
   set_tests_properties(declarations_simulation.long PROPERTIES LABELS "sim;slow" TIMEOUT 1500)
 endif()
+
+ballast_test(file_simulation_test SOURCES file_test.cpp DEPS ballast_coordinator_api ballast_declarations_model)

@@ -193,7 +193,7 @@ Result<void> KafkaModel::set_super_users(std::vector<std::string> users,
     if (!added_super_users(configuration, wanted).empty()) {
         judge_super_users(change, configuration, wanted, super_user_history(revisions));
     }
-    TRY_VOID(check_confirmed(change, {.less_security = allows_less_security}));
+    TRY_VOID(guard::check_risks(effects_of(change), {.less_security = allows_less_security}));
     configuration = std::move(wanted);
     on_access({});
     return {};

@@ -6,12 +6,13 @@
 #include <algorithm>
 
 #include "common/base/bytes.hpp"
+#include "common/base/collect.hpp"
 #include "common/base/json.hpp"
 #include "common/kafka/acls.hpp"
 #include "coordinator/admin/admin_route.hpp"
 #include "coordinator/admin/temporary_folder.hpp"
 #include "coordinator/admin/tokens/named_tokens.hpp"
-#include "coordinator/cli/security/acl_consent.hpp"
+#include "coordinator/cli/operations/run_change.hpp"
 #include "coordinator/host/client/coordinator_client.hpp"
 #include "tests/unit/cli/fake_agents.hpp"
 #include "tests/unit/cli/fake_terminal.hpp"
@@ -229,6 +230,12 @@ class OpenAccessRoutes : public AccessRoutes {
         return to_json(body);
     }
 
+    Result<void> confirm(const Json::Value& plan, const guard::Consent& given) {
+        const auto preview = api::read<Preview>(plan["preview"]).value();
+        return cli::confirm_effects(to_vector(*preview.effects, effect_of_message), given, "yes",
+                                    terminal);
+    }
+
     FakeTerminal fake_terminal;
     cli::Terminal terminal = fake_terminal.make();
 };
@@ -240,9 +247,9 @@ TEST_F(OpenAccessRoutes, OpensAResourceOnlyWithTheConsentForLessSecurity) {
               "NOT_CONFIRMED");
     EXPECT_EQ(sent[kDeleteAclsKey], 0);
     const auto plan = call("planAclRemoval", last).value().body;
-    EXPECT_THAT(cli::confirm_acl_plan(plan, {.yes = true}, terminal).error().message,
+    EXPECT_THAT(confirm(plan, {.irreversible = true}).error().message,
                 ::testing::EndsWith("add --allow-less-security"));
-    EXPECT_TRUE(cli::confirm_acl_plan(plan, {.allow_less_security = true}, terminal));
+    EXPECT_TRUE(confirm(plan, {.less_security = true}));
     EXPECT_TRUE(call("removeAcls", accepting(last, plan)));
     EXPECT_EQ(sent[kDeleteAclsKey], 1);
 }
@@ -252,10 +259,9 @@ TEST_F(OpenAccessRoutes, LocksOthersOutOnlyWithAConsent) {
     EXPECT_EQ(error_of("createAcls", first).code, "NOT_CONFIRMED");
     EXPECT_EQ(sent[kCreateAclsKey], 0);
     const auto plan = call("planAclCreation", first).value().body;
-    EXPECT_THAT(
-        cli::confirm_acl_plan(plan, {.allow_less_security = true}, terminal).error().message,
-        ::testing::EndsWith("add --yes"));
-    EXPECT_TRUE(cli::confirm_acl_plan(plan, {.yes = true}, terminal));
+    EXPECT_THAT(confirm(plan, {.less_security = true}).error().message,
+                ::testing::EndsWith("add --yes"));
+    EXPECT_TRUE(confirm(plan, {.irreversible = true}));
     EXPECT_EQ(error_of("createAcls", accepting(acl_request(read_acl("bob", "o")), plan)).code,
               "NOT_CONFIRMED");
     EXPECT_TRUE(call("createAcls", accepting(first, plan)));

@@ -15,6 +15,11 @@ using testing::Not;
 
 class OverviewPages : public test::PageFixture {};
 
+template <class Message>
+Message as(const Json::Value& value) {
+    return api::read<Message>(value).value();
+}
+
 TEST_F(OverviewPages, HealthHasTheVerdictItsReasonsAndWhatToDo) {
     const auto page = health_page(json(R"({
         "cluster":"demo","verdict":"DEGRADED","age_seconds":1.23,"restart_blocked":true,
@@ -120,35 +125,42 @@ TEST_F(OverviewPages, AReassignmentIsLoggedWhenItChangesAndAtMostEveryFiveSecond
         "rate":1048576}})");
     ProgressLog log;
     const SteadyTime start;
-    EXPECT_EQ(log.next_line(operation, start),
+    EXPECT_EQ(log.next_line(as<api::Operation>(operation), start),
               "rebalance-3: RUNNING, 2 of 8 partitions, 10 MiB of 40 MiB copied at 1 MiB/s, about "
               "30s left\n");
-    EXPECT_EQ(log.next_line(operation, start + seconds{6}), "");
+    EXPECT_EQ(log.next_line(as<api::Operation>(operation), start + seconds{6}), "");
     operation["moves"]["partitions_done"] = 3;
-    EXPECT_THAT(log.next_line(operation, start + seconds{7}), HasSubstr("3 of 8 partitions"));
+    EXPECT_THAT(log.next_line(as<api::Operation>(operation), start + seconds{7}),
+                HasSubstr("3 of 8 partitions"));
     operation["moves"]["partitions_done"] = 4;
-    EXPECT_EQ(log.next_line(operation, start + seconds{11}), "");
-    EXPECT_THAT(log.next_line(operation, start + seconds{12}), HasSubstr("4 of 8 partitions"));
-    EXPECT_EQ(ProgressLog().next_line(json(R"({"id":"roll-1","state":"RUNNING"})"), start), "");
+    EXPECT_EQ(log.next_line(as<api::Operation>(operation), start + seconds{11}), "");
+    EXPECT_THAT(log.next_line(as<api::Operation>(operation), start + seconds{12}),
+                HasSubstr("4 of 8 partitions"));
+    EXPECT_EQ(ProgressLog().next_line(
+                  as<api::Operation>(json(R"({"id":"roll-1","state":"RUNNING"})")), start),
+              "");
 }
 
 TEST_F(OverviewPages, EachEntryOfAHistoryIsPrintedOnceEvenIfTheClockJumpsBack) {
-    auto operation = json(R"({"history":[{"at":"2026-01-31T09:00:00.000Z","text":"requested"}]})");
-    const auto known = operation["history"];
-    operation["history"].append(json(R"({"at":"2026-01-31T08:00:03.000Z","text":"cancelling"})"));
+    api::Operation operation;
+    operation.history.push_back({"2026-01-31T09:00:00.000Z", "requested"});
+    const auto known = operation.history;
+    operation.history.push_back({"2026-01-31T08:00:03.000Z", "cancelling"});
     EXPECT_THAT(history_lines(operation, known), testing::ElementsAre("08:00:03Z  cancelling"));
-    EXPECT_THAT(history_lines(operation, operation["history"]), testing::IsEmpty());
+    EXPECT_THAT(history_lines(operation, operation.history), testing::IsEmpty());
 }
 
 TEST_F(OverviewPages, AReassignmentCountsPartitionsAndOtherOperationsCountNodes) {
     const auto operation =
         json(R"({"id":"rebalance-9","state":"DONE","nodes_done":4,"nodes_total":4,
         "moves":{"partitions":56,"partitions_done":56,"bytes":0}})");
-    EXPECT_EQ(operation_line(operation, terminal_), "rebalance-9: DONE, 56 of 56 partitions\n");
-    EXPECT_EQ(operation_line(json(R"({"id":"apply-2","state":"RUNNING","nodes_done":1,
-        "nodes_total":3,"document":{"step":"step 1 of 2"}})"),
-                             terminal_),
-              "apply-2: RUNNING, step 1 of 2, 1/3 nodes\n");
+    EXPECT_EQ(operation_line(as<api::Operation>(operation), terminal_),
+              "rebalance-9: DONE, 56 of 56 partitions\n");
+    EXPECT_EQ(
+        operation_line(as<api::Operation>(json(R"({"id":"apply-2","state":"RUNNING","nodes_done":1,
+        "nodes_total":3,"document":{"step":"step 1 of 2"}})")),
+                       terminal_),
+        "apply-2: RUNNING, step 1 of 2, 1/3 nodes\n");
 }
 
 TEST_F(OverviewPages, MayStopSaysYesNoOrThatItCannotBeJudged) {
@@ -173,28 +185,31 @@ TEST_F(OverviewPages, MayStopSaysYesNoOrThatItCannotBeJudged) {
 }
 
 TEST_F(OverviewPages, APlanHasItsBatchesAndItsRefusals) {
-    const auto page = plan_page(json(R"({"kind":"roll","age_seconds":0.3,"expected_seconds":95,
+    const auto page =
+        plan_page(as<api::Plan>(json(R"({"kind":"roll","age_seconds":0.3,"expected_seconds":95,
         "batches":[{"number":1,"nodes":["kafka-1","kafka-4"],"why":"both of rack a",
                     "expected_seconds":65}],
         "last":{"node":"kafka-0","why":"it is the controller"},
         "costs":[{"code":"RF_ONE","message":"one is away"}],
-        "refused":[{"node":"kafka-2","code":"RF_AT_MIN_ISR","message":"cannot be written"}]})"),
-                                terminal_);
+        "refused":[{"node":"kafka-2","code":"RF_AT_MIN_ISR","message":"cannot be written"}]})")),
+                  terminal_);
     EXPECT_THAT(page, AllOf(HasSubstr("kafka-1, kafka-4"), HasSubstr("1m5s"),
                             HasSubstr("kafka-0 restarts last: it is the controller"),
                             HasSubstr("unavailable during the restart: one is away (RF_ONE)"),
                             HasSubstr("refused: kafka-2: cannot be written (RF_AT_MIN_ISR)")));
     EXPECT_THAT(page, HasSubstr("This plan restarts no node."));
     EXPECT_THAT(page, Not(HasSubstr("nodes that restart")));
-    EXPECT_THAT(
-        plan_page(json(R"({"expected_seconds":95,"batches":[{"nodes":["kafka-1"]}]})"), terminal_),
-        HasSubstr("This restarts 1 node in about 1m35s."));
+    EXPECT_THAT(plan_page(as<api::Plan>(
+                              json(R"({"expected_seconds":95,"batches":[{"nodes":["kafka-1"]}]})")),
+                          terminal_),
+                HasSubstr("This restarts 1 node in about 1m35s."));
 }
 
 TEST_F(OverviewPages, WhatAnotherVersionLeavesOutDoesNotHurt) {
     const Json::Value nothing(Json::objectValue);
-    for (const auto& page : {health_page(nothing, terminal_), top_page(nothing, terminal_),
-                             may_stop_page(nothing, terminal_), plan_page(nothing, terminal_)}) {
+    for (const auto& page :
+         {health_page(nothing, terminal_), top_page(nothing, terminal_),
+          may_stop_page(nothing, terminal_), plan_page(as<api::Plan>(nothing), terminal_)}) {
         EXPECT_FALSE(page.empty());
     }
     EXPECT_THAT(health_page(json(R"({"verdict":"O\u001bK","cluster":"d"})"), terminal_),

@@ -30,12 +30,12 @@ Preview preview_with_every_part() {
 
 TEST(PreviewPage, HasEveryPartThatTheCoordinatorSent) {
     test::FakeTerminal fake;
-    EXPECT_EQ(
-        preview_page(preview_from_json(to_json_value(preview_with_every_part())), fake.make()),
-        "preview for topic t\nTotal.\nKEY  VALUE\na    1\n  1. first\n"
-        "nodes that restart: kafka-0\nnote: noted\nwarning: odd\n  refused: \uFFFD\n"
-        "warning: this may lose records: 3 records\nneeds a confirmation: Sure?\n"
-        "needs --allow-client-errors: cut off (CLIENT_ERRORS)\nrefused: down (NOT_SAFE)\n");
+    EXPECT_EQ(preview_page(api::read<Preview>(api::write(preview_with_every_part())).value(),
+                           fake.make()),
+              "preview for topic t\nTotal.\nKEY  VALUE\na    1\n  1. first\n"
+              "nodes that restart: kafka-0\nnote: noted\nwarning: odd\n  refused: \uFFFD\n"
+              "warning: this may lose records: 3 records\nneeds a confirmation: Sure?\n"
+              "needs --allow-client-errors: cut off (CLIENT_ERRORS)\nrefused: down (NOT_SAFE)\n");
 }
 
 TEST(PreviewPage, ADryRunFailsOnlyForWhatNoFlagLifts) {
@@ -52,8 +52,7 @@ TEST(PreviewPage, AResetBeginsWithItsTotalAndTheRowsThatSkipRecords) {
     std::vector<OffsetMove> moves{
         {"t", 0, 5, 5}, {"t", 1, {}, 3}, {"t", 2, 50, 10}, {"t", 3, 7, 9}};
     moves.resize(10'005, {"u", 0, 1, 1});
-    const auto preview =
-        preview_from_json(to_json_value(reset_preview(reset_json("g", moves, false))));
+    const auto preview = reset_preview(reset_message("g", moves, false));
     EXPECT_THAT(preview.summary,
                 ElementsAre("This changes the offset in 3 of 10005 partitions. The group skips 2 "
                             "records, and reads 40 records again."));
@@ -68,7 +67,7 @@ TEST(PreviewPage, AResetBeginsWithItsTotalAndTheRowsThatSkipRecords) {
 TEST(PreviewPage, AResetCountsWhatItPassesOverWithoutACommittedOffset) {
     const auto move =
         plan_move({.topic = "t"}, {.to = ResetTarget::To::latest}, {.begin = 20, .end = 120});
-    EXPECT_THAT(reset_preview(reset_json("g", {move.value()}, false)).losses,
+    EXPECT_THAT(reset_preview(reset_message("g", {move.value()}, false)).losses,
                 ElementsAre(HasSubstr("up to 100 records in partitions that have no committed")));
 }
 

@@ -27,7 +27,7 @@ struct Ended : testing::Test {
         operation["code"] = code;
         operation["message"] = message;
         operation["nodes"][0]["note"] = note;
-        return report_end(operation, terminal);
+        return report_end(api::read<api::Operation>(operation).value(), terminal);
     }
 };
 

@@ -21,13 +21,18 @@ TopicDescription sample_topic() {
             .min_isr = {{1, 2}}};
 }
 
+Json::Value topic_json(const TopicDescription& topic, const PartitionFilter& filter,
+                       const PartitionLogs& logs = {}) {
+    return api::write(topic_message(topic, filter, {}, logs));
+}
+
 TEST(TopicOutput, MarksWhatIsNotWell) {
     FakeTerminal fake;
     auto described = sample_topic();
     described.settings = {{.name = "flush.ms", .value = "9"},
                           {.name = "retention.bytes", .value = "-1"}};
     auto topic =
-        topic_json(described, {}, {},
+        topic_json(described, {},
                    {{0, {.start = 5, .end = 90, .bytes = 4096}}, {2, {.problem = "no leader"}}});
     topic["groups"][0]["name"] = "billing";
     topic["groups"][0]["state"] = "Empty";
@@ -82,8 +87,9 @@ TEST(TopicOutput, IsYamlAndJson) {
 TEST(TopicOutput, ListsOneRowATopic) {
     FakeTerminal fake;
     Json::Value list;
-    list["topics"].append(topic_summary_json(sample_topic().topic));
-    list["topics"].append(topic_summary_json({.name = "__offsets", .internal = true}));
+    list["topics"].append(
+        api::write(api::TopicSummary{.name = "orders", .partitions = 3, .replication_factor = 2}));
+    list["topics"].append(api::write(api::TopicSummary{.name = "__offsets", .internal = true}));
     EXPECT_EQ(render_topics(list, OutputFormat::table, fake.make()),
               "NAME       PARTITIONS  REPLICAS  KIND\n"
               "orders              3         2\n"

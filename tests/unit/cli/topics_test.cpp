@@ -384,7 +384,9 @@ TEST_F(TopicRoutesTest, AltersWithPossibleLossOnlyIfAccepted) {
     const auto blocking = call("planTopicAlteration", higher + "}").value().body;
     EXPECT_EQ(blocking["preview"]["confirmation"], "Writes may fail.");
     auto request = parse_json(higher + "}").value();
-    accept_losses(request, blocking, false);
+    request["accept_loss"] = true;
+    EXPECT_EQ(call("alterTopic", to_json(request)).error().code, "NOT_CONFIRMED");
+    request["allow_unavailable"] = true;
     EXPECT_TRUE(call("alterTopic", to_json(request)));
 }
 

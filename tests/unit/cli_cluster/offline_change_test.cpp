@@ -30,10 +30,10 @@ class OfflineChange : public ::testing::Test {
     }
 
     std::string risk_refusal(const document::Document& from, const document::Document& to,
-                             ConfirmFlags flags, TerminalTraits traits = {}) {
+                             const guard::Consent& given, TerminalTraits traits = {}) {
         auto terminal = fake_.make(traits);
-        const auto confirmed =
-            confirm_offline_change(coordinator::compare_documents(from, to, {}), flags, terminal);
+        const auto confirmed = confirm_offline_change(coordinator::compare_documents(from, to, {}),
+                                                      "", given, terminal);
         EXPECT_TRUE(confirmed || confirmed.error().kind == ErrorKind::refused);
         return confirmed ? "" : confirmed.error().message;
     }
@@ -75,13 +75,13 @@ TEST_F(OfflineChange, DoesNotAskAboutAHarmlessChange) {
     EXPECT_EQ(fake_.err, "");
 }
 
-TEST_F(OfflineChange, AShorterRetentionNeedsYes) {
+TEST_F(OfflineChange, AShorterRetentionNeedsTheConsentToALoss) {
     const auto from = configured("-1");
     const auto to = configured("1000", "9");
-    EXPECT_THAT(
-        risk_refusal(from, to, {.allow_less_security = true}),
-        AllOf(HasSubstr("--yes"), HasSubstr("log.retention.ms"), Not(HasSubstr("num.io.threads"))));
-    EXPECT_EQ(risk_refusal(from, to, {.yes = true}), "");
+    EXPECT_THAT(risk_refusal(from, to, {.less_security = true, .irreversible = true}),
+                AllOf(HasSubstr("--accept-loss"), HasSubstr("log.retention.ms"),
+                      Not(HasSubstr("num.io.threads"))));
+    EXPECT_EQ(risk_refusal(from, to, {.loss = true}), "");
     fake_.answers = {"no", "yes"};
     EXPECT_THAT(risk_refusal(from, to, {}, ballast::test::kColourTerminal),
                 HasSubstr("not confirmed"));
@@ -98,9 +98,9 @@ TEST_F(OfflineChange, AnOpenListenerBesideSecuredOnesNeedsItsOwnFlag) {
                              .authentication = "mtls"}};
     auto to = from;
     to.kafka.listeners.push_back({.name = "external", .port = 9094, .type = "name"});
-    EXPECT_THAT(risk_refusal(from, to, {.yes = true}),
+    EXPECT_THAT(risk_refusal(from, to, {.loss = true, .irreversible = true}),
                 AllOf(HasSubstr("--allow-less-security"), HasSubstr("kafka.listeners")));
-    EXPECT_EQ(risk_refusal(from, to, {.allow_less_security = true}), "");
+    EXPECT_EQ(risk_refusal(from, to, {.less_security = true}), "");
 }
 
 }  // namespace

@@ -3,5 +3,6 @@ ballast_test(coordinator_api_test
     plan_request_test.cpp reference_page_test.cpp routes_test.cpp schema.cpp served_test.cpp
     sessions_test.cpp stray_routes_test.cpp gate_test.cpp token_file_test.cpp usage_routes_test.cpp node_routes_test.cpp
     acl_observation_test.cpp client_load_routes_test.cpp contract_test.cpp large_plan_test.cpp preview_routes_test.cpp
+    risks_test.cpp
   DEPS ballast_coordinator_api)
 target_compile_definitions(coordinator_api_test PRIVATE BALLAST_REPOSITORY="${PROJECT_SOURCE_DIR}")

@@ -33,7 +33,8 @@ TEST(Age, IsThatOfTheOldestFact) {
     EXPECT_EQ(age_seconds(view, view.now + std::chrono::seconds(1)), 8.25);
     view.kafka.taken = view.now - std::chrono::minutes(1);
     EXPECT_EQ(age_seconds(view, view.now), 60.0);
-    const auto answer = health_answer(view, after(view, std::chrono::milliseconds(500)));
+    const auto answer =
+        api::write(health_answer(view, after(view, std::chrono::milliseconds(500))));
     EXPECT_EQ(answer["age_seconds"].asDouble(), 60.5);
     EXPECT_EQ(answer["as_of"], "2024-10-03T23:58:59.500Z");
 }
@@ -41,7 +42,7 @@ TEST(Age, IsThatOfTheOldestFact) {
 TEST(Age, OfNothingIsNull) {
     ClusterView view;
     view.nodes.push_back({.name = "kafka-0"});
-    const auto answer = nodes_answer(view, after(view, {}));
+    const auto answer = api::write(nodes_answer(view, after(view, {})));
     EXPECT_TRUE(answer["age_seconds"].isNull());
     EXPECT_TRUE(answer["as_of"].isNull());
     EXPECT_EQ(answer["nodes"][0]["state"], "UNKNOWN");
@@ -50,7 +51,7 @@ TEST(Age, OfNothingIsNull) {
 
 TEST(HealthAnswer, HasTheVerdictAndEachFinding) {
     const auto view = troubled();
-    const auto answer = health_answer(view, after(view, {}));
+    const auto answer = api::write(health_answer(view, after(view, {})));
     EXPECT_EQ(answer["cluster"], "demo");
     EXPECT_EQ(answer["verdict"], "UNSAFE");
     EXPECT_EQ(answer["restart_blocked"], true);
@@ -64,7 +65,7 @@ TEST(HealthAnswer, HasTheVerdictAndEachFinding) {
 
 TEST(ClusterAnswer, CountsWhatIsKnown) {
     const auto view = troubled();
-    const auto answer = cluster_answer(view, after(view, {}));
+    const auto answer = api::write(cluster_answer(view, after(view, {})));
     EXPECT_EQ(answer["controller"], "kafka-0");
     EXPECT_EQ(answer["brokers"]["wanted"], 3);
     EXPECT_EQ(answer["brokers"]["registered"], 2);
@@ -80,7 +81,7 @@ TEST(ClusterAnswer, CountsWhatIsKnown) {
 TEST(ClusterAnswer, WhatIsNotKnownIsNullAndNoZero) {
     auto view = troubled();
     view.kafka = {.taken = std::nullopt, .from = "", .failure = "kafka-0 did not answer"};
-    const auto answer = cluster_answer(view, after(view, {}));
+    const auto answer = api::write(cluster_answer(view, after(view, {})));
     for (const auto* member : {"controller", "partitions", "topics", "cluster_id"}) {
         EXPECT_TRUE(answer[member].isNull()) << member;
     }
@@ -88,7 +89,8 @@ TEST(ClusterAnswer, WhatIsNotKnownIsNullAndNoZero) {
     EXPECT_EQ(answer["snapshot"]["failure"], "kafka-0 did not answer");
     auto guess = troubled();
     guess.kafka.reassignments_known = false;
-    EXPECT_TRUE(cluster_answer(guess, after(guess, {}))["partitions"]["reassigning"].isNull());
+    EXPECT_TRUE(
+        api::write(cluster_answer(guess, after(guess, {})))["partitions"]["reassigning"].isNull());
 }
 
 TEST(NodesAnswer, TellsBothSidesOfEachNode) {
@@ -96,7 +98,8 @@ TEST(NodesAnswer, TellsBothSidesOfEachNode) {
     node(view, "kafka-0").disk_total_bytes = 1000;
     node(view, "kafka-0").disk_free_bytes = 250;
     view.zookeeper[2].zxid = 0xabc;
-    const auto answer = nodes_answer(view, after(view, std::chrono::milliseconds(1500)));
+    const auto answer =
+        api::write(nodes_answer(view, after(view, std::chrono::milliseconds(1500))));
     const auto& broker = answer["nodes"][0];
     EXPECT_EQ(broker["name"], "kafka-0");
     EXPECT_EQ(broker["heard_seconds_ago"].asDouble(), 1.5);
@@ -124,7 +127,7 @@ std::vector<std::string> names(const Json::Value& answer) {
 TEST(TopicsAnswer, GivesAllByNameOrThoseInTrouble) {
     const auto view = troubled();
     const auto ask = [&](const TopicQuery& query) {
-        return names(topics_answer(view, after(view, {}), query));
+        return names(api::write(topics_answer(view, after(view, {}), query)));
     };
     using Names = std::vector<std::string>;
     EXPECT_EQ(ask({}), (Names{"calm", "lonely", "orders"}));
@@ -138,11 +141,11 @@ TEST(TopicsAnswer, GivesAllByNameOrThoseInTrouble) {
 TEST(TopicsAnswer, GoesPageByPage) {
     const auto view = troubled();
     TopicQuery query{.limit = 2};
-    const auto first = topics_answer(view, after(view, {}), query);
+    const auto first = api::write(topics_answer(view, after(view, {}), query));
     EXPECT_EQ(names(first), (std::vector<std::string>{"calm", "lonely"}));
     EXPECT_EQ(first["next"], "lonely");
     query.after = "lonely";
-    const auto second = topics_answer(view, after(view, {}), query);
+    const auto second = api::write(topics_answer(view, after(view, {}), query));
     EXPECT_EQ(names(second), std::vector<std::string>{"orders"});
     EXPECT_TRUE(second["next"].isNull());
 }
@@ -157,7 +160,7 @@ TEST(TopicsAnswer, SumsUpToWhatTheClusterHas) {
          {"e", 2, {{{0, 1, 2}, {0, 1, 2}}}, {}, {0}}});
     take_down(view, "kafka-3");
     const auto counts = count_partitions(view);
-    const auto answer = topics_answer(view, after(view, {}), {});
+    const auto answer = api::write(topics_answer(view, after(view, {}), {}));
     PartitionCounts sums;
     for (const auto& topic : answer["topics"]) {
         sums.total += topic["partitions"].asUInt();
@@ -176,7 +179,7 @@ TEST(TopicsAnswer, SumsUpToWhatTheClusterHas) {
 TEST(MayStopAnswer, HasTheBlockers) {
     const std::vector<std::string> one{"kafka-1"};
     const auto view = troubled();
-    const auto answer = may_stop_answer(view, after(view, {}), may_stop(view, one, {}));
+    const auto answer = api::write(may_stop_answer(view, after(view, {}), may_stop(view, one, {})));
     EXPECT_EQ(answer["answer"], "no");
     EXPECT_EQ(answer["nodes"][0], "kafka-1");
     ASSERT_GT(answer["blockers"].size(), 0U);
@@ -184,12 +187,13 @@ TEST(MayStopAnswer, HasTheBlockers) {
         EXPECT_FALSE(blocker["message"].asString().empty());
     }
     const auto fine = cluster_of(3, 3, {{"orders", 2, {{{0, 1, 2}, {0, 1, 2}}}}});
-    EXPECT_EQ(may_stop_answer(fine, after(fine, {}), may_stop(fine, one, {}))["answer"], "yes");
+    EXPECT_EQ(api::write(may_stop_answer(fine, after(fine, {}), may_stop(fine, one, {})))["answer"],
+              "yes");
 }
 
 TEST(PlanAnswer, HasBatchesInOrderAndWhoIsLast) {
     const auto view = cluster_of(3, 3, {{"orders", 2, {{{0, 1, 2}, {0, 1, 2}}}}});
-    const auto answer = plan_answer(view, after(view, {}), {});
+    const auto answer = api::write(plan_answer(view, after(view, {}), {}));
     ASSERT_EQ(answer["batches"].size(), 6U);
     EXPECT_EQ(answer["batches"][0]["number"], 1);
     EXPECT_EQ(answer["batches"][5]["number"], 6);
@@ -200,7 +204,7 @@ TEST(PlanAnswer, HasBatchesInOrderAndWhoIsLast) {
 
 TEST(PlanAnswer, HasWhoIsRefusedAndWhy) {
     const auto view = troubled();
-    const auto answer = plan_answer(view, after(view, {}), {});
+    const auto answer = api::write(plan_answer(view, after(view, {}), {}));
     ASSERT_GT(answer["refused"].size(), 0U);
     EXPECT_FALSE(answer["refused"][0]["node"].asString().empty());
     EXPECT_TRUE(answer["last"].isNull());

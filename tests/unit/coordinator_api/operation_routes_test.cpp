@@ -91,13 +91,13 @@ TEST(OperationAnswer, GuessesTheTimeLeftByTheBatchesThatAreDone) {
     }
     operation.nodes.push_back({.name = "kafka-2", .turn = Turn::in_hand, .began = resumed});
     const Moment moment{{}, resumed + seconds{30}};
-    EXPECT_EQ(operation_answer(operation, {}, moment)["eta_seconds"], 80 - 30);
+    EXPECT_EQ(api::write(operation_answer(operation, {}, moment))["eta_seconds"], 80 - 30);
     const Moment overdue{{}, resumed + seconds{81}};
-    EXPECT_TRUE(operation_answer(operation, {}, overdue)["eta_seconds"].isNull());
+    EXPECT_TRUE(api::write(operation_answer(operation, {}, overdue))["eta_seconds"].isNull());
     for (const auto state :
          {OperationState::pausing, OperationState::paused, OperationState::cancelling}) {
         operation.state = state;
-        EXPECT_TRUE(operation_answer(operation, {}, moment)["eta_seconds"].isNull());
+        EXPECT_TRUE(api::write(operation_answer(operation, {}, moment))["eta_seconds"].isNull());
     }
 }
 
@@ -108,12 +108,12 @@ TEST(OperationAnswer, GivesNoTimeLeftFromTheFirstBytesOfAReassignment) {
     Step step;
     step.moved.bytes = {.all = 900'000'000, .done = 400};
     step.moved.rate = 50;
-    EXPECT_TRUE(operation_answer(operation, step, {})["eta_seconds"].isNull());
+    EXPECT_TRUE(api::write(operation_answer(operation, step, {}))["eta_seconds"].isNull());
     step.moved.bytes.done = 100'000'000;
     step.moved.rate = 10'000'000;
-    EXPECT_EQ(operation_answer(operation, step, {})["eta_seconds"], 80);
+    EXPECT_EQ(api::write(operation_answer(operation, step, {}))["eta_seconds"], 80);
     step.moved.bytes.all = 800'100'000'000;
-    EXPECT_EQ(operation_answer(operation, step, {})["eta_seconds"], 80'000);
+    EXPECT_EQ(api::write(operation_answer(operation, step, {}))["eta_seconds"], 80'000);
 }
 
 }  // namespace

@@ -60,7 +60,7 @@ struct SilentAgent final : agent_api::Agent {
 };
 
 // It names the members of the goal that have no default value.
-std::string outcome_text(const Result<PreparedGoal>& prepared) {
+std::string outcome_text(const Result<Prepared>& prepared) {
     if (!prepared) {
         return prepared.error().kind == ErrorKind::invalid ? "invalid: " + prepared.error().message
                                                            : "valid, but cannot be planned";

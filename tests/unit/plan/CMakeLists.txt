@@ -2,6 +2,7 @@ ballast_test(plan_test SOURCES birth_test.cpp controller_rule_test.cpp controlle
     security_change_test.cpp verdict_test.cpp migration_test.cpp disk_level_test.cpp disk_plan_test.cpp
     documented_health_codes_test.cpp stale_revision_test.cpp change_gate_test.cpp evictions_test.cpp rack_coverage_test.cpp traffic_balance_test.cpp causes_test.cpp node_findings_test.cpp
     document_keys_test.cpp rack_failure_test.cpp requested_stop_test.cpp revocation_proofs_test.cpp application_findings_test.cpp
+    client_effects_test.cpp
   DEPS ballast_coordinator_plan)
 target_compile_definitions(plan_test PRIVATE BALLAST_SOURCES="${PROJECT_SOURCE_DIR}")
 if(TARGET rapidcheck)

@@ -18,8 +18,8 @@ DocumentChange doubly_risky_change() {
 TEST(ChangeGate, PassesAHarmlessChangeWithoutConfirmation) {
     document::Document to;
     to.kafka.config["num.io.threads"] = "9";
-    EXPECT_TRUE(check_confirmed(compare_documents({}, to, {}), {}));
-    EXPECT_TRUE(check_confirmed({}, {}));
+    EXPECT_TRUE(guard::check_risks(effects_of(compare_documents({}, to, {})), {}));
+    EXPECT_TRUE(guard::check_risks(effects_of(DocumentChange()), {}));
 }
 
 TEST(ChangeGate, TurnsTheCanaryOffWithoutARestart) {
@@ -31,19 +31,21 @@ TEST(ChangeGate, TurnsTheCanaryOffWithoutARestart) {
 TEST(ChangeGate, NeedsAConfirmationForEachRiskAndNamesItsKeys) {
     using ::testing::HasSubstr;
     using ::testing::Not;
-    const auto loss = check_confirmed(doubly_risky_change(), {.less_security = true});
+    const auto loss =
+        guard::check_risks(effects_of(doubly_risky_change()), {.less_security = true});
     ASSERT_FALSE(loss);
     EXPECT_EQ(loss.error().kind, ErrorKind::refused);
-    EXPECT_EQ(loss.error().code, kMayLoseRecords);
+    EXPECT_EQ(loss.error().code, "MAY_LOSE_RECORDS");
     EXPECT_THAT(loss.error().message, HasSubstr("log.retention.hours"));
     EXPECT_THAT(loss.error().message, Not(HasSubstr("num.io.threads")));
 
-    const auto weaker = check_confirmed(doubly_risky_change(), {.loss = true});
+    const auto weaker = guard::check_risks(effects_of(doubly_risky_change()), {.loss = true});
     ASSERT_FALSE(weaker);
-    EXPECT_EQ(weaker.error().code, kLessSecurity);
+    EXPECT_EQ(weaker.error().code, "LESS_SECURITY");
     EXPECT_THAT(weaker.error().message, HasSubstr("tls.replication"));
 
-    EXPECT_TRUE(check_confirmed(doubly_risky_change(), {.loss = true, .less_security = true}));
+    EXPECT_TRUE(guard::check_risks(effects_of(doubly_risky_change()),
+                                   {.loss = true, .less_security = true}));
 }
 
 DocumentChange change_of_setting(const document::Document& from, const std::string& key,

@@ -50,8 +50,8 @@ TEST(SecurityChange, LeavingTheStrictModeNeedsAConsentEvenIfNoSettingChanges) {
     open.mode = document::SecurityMode::open;
     const auto change = compare_documents(strict, open, {});
     EXPECT_TRUE(change.restarts_nothing());
-    EXPECT_EQ(check_confirmed(change, {}).error().code, kLessSecurity);
-    EXPECT_TRUE(check_confirmed(compare_documents(open, strict, {}), {}));
+    EXPECT_EQ(guard::check_risks(effects_of(change), {}).error().code, "LESS_SECURITY");
+    EXPECT_TRUE(guard::check_risks(effects_of(compare_documents(open, strict, {})), {}));
 }
 
 TEST(SecurityChange, AnOpenClusterIsStrictOnlyAfterTheLastStep) {

@@ -140,7 +140,7 @@ class ChartCodes : public ::testing::Test {
                                                .state = state});
     }
     boost::asio::awaitable<Result<Operation>> gate(OperationRequest request) {
-        if (!request.work.document.accepts_loss) {
+        if (!request.consent.loss) {
             co_return fail(ErrorKind::refused, "records can be lost", "MAY_LOSE_RECORDS");
         }
         auto& begun = record(OperationKind::apply, OperationState::running);
@@ -190,8 +190,7 @@ TEST_F(ChartCodes, CountOnceWhateverTheJournalForgets) {
     record(OperationKind::roll);
     ASSERT_FALSE(is_refused()) << "another kind of operation leaves the code valid";
     const auto& work = journal_.back().work;
-    EXPECT_FALSE(work.document.accepts_less_security || work.options.allow_unavailable ||
-                 work.options.allow_client_errors);
+    EXPECT_FALSE(work.options.allow_unavailable || work.options.allow_client_errors);
     EXPECT_FALSE(is_refused()) << "the change is under way";
     EXPECT_EQ(journal_.size(), 2U);
     journal_.back().state = OperationState::done;

@@ -7,6 +7,11 @@
 namespace ballast::coordinator::test {
 namespace {
 
+Result<void> check_reversible_or_accepted(const OperationRequest& request,
+                                          const document::Document& present) {
+    return guard::check_risks(irreversible_effects(request, present), request.consent);
+}
+
 TEST(IrreversibleOperations, NeedAConsentAndNoOthersDo) {
     using enum OperationKind;
     const auto combined = document::new_document("4.4.0");
@@ -43,13 +48,11 @@ TEST(IrreversibleOperations, NeedAConsentAndNoOthersDo) {
         OperationRequest request{.work = {.kind = row.kind}, .staged = Staged{.goal = row.goal}};
         const auto checked = check_reversible_or_accepted(request, row.present);
         EXPECT_EQ(checked ? "" : checked.error().code, row.needs_consent ? "IRREVERSIBLE" : "");
-        request.accepts_irreversible = true;
+        request.consent.irreversible = true;
         EXPECT_TRUE(check_reversible_or_accepted(request, row.present));
     }
     OperationRequest phases{.work = {.kind = migrate}, .goal = MigrationGoal::finalize};
     EXPECT_FALSE(check_reversible_or_accepted(phases, migrating));
-    phases.parent = "kraft-migration-1";
-    EXPECT_TRUE(check_reversible_or_accepted(phases, migrating));
 }
 
 }  // namespace

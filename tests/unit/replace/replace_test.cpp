@@ -148,15 +148,15 @@ class StagedRepair : public testing::Test {
 
     ActionContext context() { return {cluster, world, view, config, world.instances}; }
 
-    PreparedGoal prepare(OperationKind kind, const std::string& request) {
+    Prepared prepare(OperationKind kind, const std::string& request) {
         return prepare_goal(kind, context(), parse_json(request).value()).value();
     }
 
-    PreparedGoal prepare_replacement(const std::string& more = R"(,"accept_loss":true)") {
+    Prepared prepare_replacement(const std::string& more = R"(,"accept_loss":true)") {
         return prepare(OperationKind::replace_node, R"({"node":"kafka-2")" + more + "}");
     }
 
-    void begin(OperationKind kind, const PreparedGoal& prepared) {
+    void begin(OperationKind kind, const Prepared& prepared) {
         ASSERT_FALSE(prepared.refusal) << prepared.refusal->message;
         OperationRequest request;
         request.work.kind = kind;
@@ -215,7 +215,7 @@ TEST_F(StagedRepair, RefusesALossBeforeAnythingIsChanged) {
     };
     EXPECT_THAT(refusal(""), HasSubstr("records would be lost"));
     EXPECT_THAT(refusal(R"(,"accept_loss":true,"loss_id":"other")"), HasSubstr("have changed"));
-    const auto loss_id = prepare_replacement("").details["loss_id"].asString();
+    const auto loss_id = *prepare_replacement("").details.loss_id;
     EXPECT_EQ(refusal(R"(,"accept_loss":true,"loss_id":")" + loss_id + "\""), "");
     world.instances.control = NodeControl::chart;
     add_topic("behind", {2, 1});
@@ -315,8 +315,8 @@ TEST_F(StagedRepair, RestoresTheVoteBesideAReassignment) {
 
 TEST_F(StagedRepair, FinalizeRaisesEachLevelAndCanBeRepeated) {
     const auto prepared = prepare(OperationKind::finalize_upgrade, "{}");
-    EXPECT_EQ(prepared.details["changes"].size(), 3U);
-    EXPECT_EQ(prepared.details["left_disabled"].size(), 1U);
+    EXPECT_EQ(prepared.details.changes->size(), 3U);
+    EXPECT_EQ(prepared.details.left_disabled->size(), 1U);
     EXPECT_EQ(world.broker.asked[kUpdateFeaturesKey], 0);
     begin(OperationKind::finalize_upgrade, prepared);
     EXPECT_EQ(drive(1).state, OperationState::done);

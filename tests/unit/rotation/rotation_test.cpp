@@ -95,7 +95,7 @@ class Rotations : public ::testing::Test {
             write_file_durably(folder_.coordinator_identity(), R"({"address":"host-a.example"})"));
     }
 
-    PreparedGoal prepare(OperationKind kind, const char* request = "{}") {
+    Prepared prepare(OperationKind kind, const char* request = "{}") {
         return prepare_goal(kind, context(), parse_json(request).value()).value();
     }
     std::string refusal(OperationKind kind, const char* request = "{}") {

@@ -1,0 +1,126 @@
+// A cluster behind the coordinator's own routes, gate, journal and files. Kafka is the model of the
+// declarations, and an operation has its whole effect at once.
+#pragma once
+
+#include "common/document/members.hpp"
+#include "common/document/security_mode.hpp"
+#include "coordinator/operations/journal/operation_json.hpp"
+#include "coordinator/platform/node_platform.hpp"
+#include "coordinator/reconcile/gate/file_gate.hpp"
+#include "coordinator/state/declarations_file.hpp"
+#include "tests/sim/declarations/kafka_model.hpp"
+#include "tests/unit/coordinator_api/api_fixture.hpp"
+
+namespace ballast::coordinator::test {
+
+struct WillingPlatform final : NodePlatform {
+    Instances instances;
+
+    Result<Instances> observe() override { return instances; }
+    Result<void> check_members(const MemberChange& /*change*/) override { return {}; }
+    Result<void> set_members(const MemberChange& /*change*/) override { return {}; }
+    Result<void> ensure_node(const std::string& /*name*/) override { return {}; }
+    Result<void> stop_node(const std::string& /*name*/) override { return {}; }
+    Result<void> remove_node(const std::string& /*name*/, bool /*purge*/) override { return {}; }
+    Result<void> confirm_started(const std::vector<std::string>& /*names*/) override { return {}; }
+    Result<void> accept_loss(const std::string& /*name*/) override { return {}; }
+};
+
+struct UnreachableAgent final : agent_api::Agent {
+    boost::asio::awaitable<Result<std::string>> ask(http::ClientRequest /*request*/,
+                                                    std::chrono::milliseconds /*limit*/) override {
+        co_return fail(ErrorKind::unreachable, "connection refused");
+    }
+};
+
+class FileWorld {
+  public:
+    sim::KafkaModel kafka;
+    document::Document configuration;
+    std::unique_ptr<Api> api;
+    int calls_left = -1;  // After so many calls, the coordinator dies before its work on the files.
+    std::set<std::string> restarted;
+
+    explicit FileWorld(int brokers) : configuration(document::new_document("4.4.0")) {
+        configuration.name = "demo";
+        configuration.kafka.replicas = brokers;
+        configuration.controllers.replicas = 3;
+        configuration = as_new_cluster(configuration, document::Reach::network);
+        configuration.declared = {};
+        start_coordinator();
+    }
+
+    ClusterFolder folder() const { return {files_.tokens().parent_path()}; }
+
+    document::Declarations stored() const {
+        return read_declarations(folder()).value_or(document::Declarations());
+    }
+
+    // The coordinator does this regularly.
+    void tend_files() {
+        calls_left = -1;
+        boost::asio::io_context loop;
+        boost::asio::co_spawn(loop, finish_files(api->parts), boost::asio::detached);
+        loop.run();
+    }
+
+    // The operations end, and the next coordinator has an empty journal.
+    void finish() {
+        tend_files();
+        restarted.clear();
+        for (const auto& kept : api->operations.book().all()) {
+            carry_out(read_operation(to_json(to_json_value(kept))).value());
+        }
+        start_coordinator();
+    }
+
+  private:
+    Folder files_;
+    WillingPlatform platform_;
+
+    void start_coordinator() {
+        api = std::make_unique<Api>(quorum_of(configuration.kafka.replicas, 3, {}));
+        api->document = configuration;
+        api->parts.nodes = &platform_;
+        api->parts.administer = [this](AdminWork work) { return administer(std::move(work)); };
+        platform_.instances = {};
+        for (const auto& node : api->view().nodes) {
+            platform_.instances.running.insert(node.name);
+        }
+    }
+
+    boost::asio::awaitable<Result<void>> administer(AdminWork work) {
+        if (calls_left == 0) {
+            co_return fail(ErrorKind::io, "the coordinator was killed");
+        }
+        calls_left -= calls_left > 0 ? 1 : 0;
+        AdminCluster cluster{.name = "demo", .folder = folder(), .kafka = &kafka};
+        cluster.document = [this] { return Result<document::Document>(configuration); };
+        cluster.agents = [](const NodeIdentity&) { return std::make_unique<UnreachableAgent>(); };
+        work(cluster);
+        co_return Result<void>();
+    }
+
+    void carry_out(const Operation& operation) {
+        const auto& work = operation.work.document;
+        if (operation.staged) {
+            const auto& goal = operation.staged->goal;
+            configuration = with_replicas(configuration, goal.role, goal.replicas);
+            if (goal.configures) {
+                configuration = with_members_of(
+                    configuration,
+                    document::read_accepted(operation.rest.configuration, "").value());
+            }
+            return;
+        }
+        const auto& text = work.later.empty() ? work.text : work.later.back().text;
+        configuration = document::read_accepted(text, "").value();
+        for (const auto& node : operation.work.kind == OperationKind::apply
+                                    ? operation.nodes
+                                    : std::vector<OperationNode>()) {
+            restarted.insert(node.name);
+        }
+    }
+};
+
+}  // namespace ballast::coordinator::test
