@@ -1,7 +1,6 @@
 #include "coordinator/api/maintenance_routes.hpp"
 
 #include <fmt/format.h>
-#include <json/value.h>
 
 #include <algorithm>
 
@@ -27,28 +26,21 @@ struct MaintenanceCall {
     bool allow_unavailable = false;
     std::string operation;  // The caller only asks how this one is doing.
     OperationRequest request;
-    Json::Value body;
     std::vector<std::string> nodes;
 };
 
 Result<MaintenanceCall> read_maintenance_call(const http::Request& request) {
-    MaintenanceCall call;
-    TRY(call.body, parse_json(request.body));
-    const JsonView view(call.body);
-    TRY_VOID(view.only({"host", "action", "allow_unavailable", "reason", "operation"}));
-    TRY(call.host, view.string("host"));
-    TRY(const auto action, view.string("action"));
-    TRY(call.operation, view.string_or("operation", ""));
-    TRY(call.request.reason, read_reason(view));
-    TRY(call.allow_unavailable, view.boolean_or("allow_unavailable", false));
-    if (action != "start" && action != "end") {
-        return fail(ErrorKind::invalid, "/action: must be start or end");
-    }
+    TRY(const auto root, parse_json(request.body));
+    TRY(const auto body, api::read_request<api::MaintenanceRequest>(root));
+    MaintenanceCall call{.host = body.host,
+                         .ends = body.action == "end",
+                         .allow_unavailable = *body.allow_unavailable,
+                         .operation = *body.operation};
+    TRY(call.request.reason, read_reason(JsonView(root)));
     if (!is_host_name(call.host)) {
         return fail(ErrorKind::invalid,
                     "/host: is not a host name; `ballast hosts` lists the hosts");
     }
-    call.ends = action == "end";
     call.request.work.kind = OperationKind::maintenance;
     call.request.subject = "maintenance host=" + to_json(Json::Value(call.host));
     call.request.is_session = request.peer.is_session;
@@ -62,8 +54,8 @@ net::awaitable<Result<std::vector<std::string>>> check_host(ApiParts& parts,
                                                             bool is_host) {
     const auto check = [&](const ClusterFolder& folder) -> Result<std::vector<std::string>> {
         TRY_VOID(check_runs_on_hosts(folder));
-        TRY(const auto host, is_host ? calling_host(folder, {.http = request, .body = call.body})
-                                     : read_host(folder, call.host));
+        TRY(const auto host,
+            is_host ? calling_host(folder, request.peer, call.host) : read_host(folder, call.host));
         TRY(const auto members, read_members(folder));
         return members_at(members, host.address);
     };
@@ -75,16 +67,16 @@ net::awaitable<Result<std::vector<std::string>>> check_host(ApiParts& parts,
     co_return checked;
 }
 
-Json::Value maintenance_answer(const std::string& operation, const MaintenanceStatus& status) {
-    return json_object(
-        {{"operation", operation}, {"state", status.state}, {"message", status.message}});
+api::Maintenance waiting_answer(std::string message) {
+    return {.state = "waiting", .message = std::move(message)};
 }
 
-Json::Value maintenance_answer(const Operation& operation) {
-    return maintenance_answer(operation.id, maintenance_status(operation));
+api::Maintenance maintenance_answer(const Operation& operation) {
+    const auto status = maintenance_status(operation);
+    return {operation.id, status.state, status.message};
 }
 
-Json::Value wait_for_operation(const Operation& other) {
+api::Maintenance wait_for_operation(const Operation& other) {
     auto message = other.work.kind == OperationKind::maintenance
                        ? fmt::format("waiting for host {}, which is in maintenance ({})",
                                      other.staged->goal.host, other.id)
@@ -92,23 +84,23 @@ Json::Value wait_for_operation(const Operation& other) {
     if (is_stalled_maintenance(other)) {
         message += ": " + maintenance_status(other).message;
     }
-    return maintenance_answer("", {"waiting", message});
+    return waiting_answer(message);
 }
 
 // The caller repeats its request while something is in the way that passes by itself.
-Result<Json::Value> wait_or_refuse(const OperationBook& book, const Refusal& refusal) {
+Result<api::Maintenance> wait_or_refuse(const OperationBook& book, const Refusal& refusal) {
     const auto& error = refusal.error;
     if (const auto* const other = book.find(refusal.operation)) {
         return wait_for_operation(*other);
     }
     if (error.code == kCannotSpareYet || error.code == "NOT_KNOWN") {
-        return maintenance_answer("", {"waiting", error.message});
+        return waiting_answer(error.message);
     }
     return std::unexpected(to_error(refusal));
 }
 
-net::awaitable<Result<Json::Value>> continue_maintenance(ApiParts& parts, std::string id,
-                                                         const MaintenanceCall& call) {
+net::awaitable<Result<api::Maintenance>> continue_maintenance(ApiParts& parts, std::string id,
+                                                              const MaintenanceCall& call) {
     const auto& book = std::as_const(parts.operations).book();
     const MaintenanceRepeat repeat{call.request.by, call.ends, call.allow_unavailable};
     CO_TRY_VOID(co_await parts.operations.change(id, [&](Operation& operation) {
@@ -121,11 +113,12 @@ net::awaitable<Result<Json::Value>> continue_maintenance(ApiParts& parts, std::s
     co_return maintenance_answer(*book.find(id));
 }
 
-net::awaitable<Result<Json::Value>> end_without_operation(ApiParts& parts, MaintenanceCall call) {
+net::awaitable<Result<api::Maintenance>> end_without_operation(ApiParts& parts,
+                                                               MaintenanceCall call) {
     const auto& book = std::as_const(parts.operations).book();
     auto goal = leftover_goal(*parts.view(), book, call.host, call.nodes);
     if (!goal && goal.error().code == "NOTHING_TO_DO") {
-        co_return maintenance_answer("", {"ended", goal.error().message});
+        co_return api::Maintenance{.state = "ended", .message = goal.error().message};
     }
     if (!goal) {
         co_return wait_or_refuse(book, {.error = goal.error(), .blockers = {}, .operation = {}});
@@ -136,8 +129,8 @@ net::awaitable<Result<Json::Value>> end_without_operation(ApiParts& parts, Maint
     co_return begun ? maintenance_answer(begun->operation) : wait_or_refuse(book, begun.error());
 }
 
-net::awaitable<Result<Json::Value>> change_maintenance(ApiParts& parts, http::Request request,
-                                                       bool is_host) {
+net::awaitable<Result<api::Maintenance>> change_maintenance(ApiParts& parts, http::Request request,
+                                                            bool is_host) {
     CO_TRY(auto call, read_maintenance_call(request));
     CO_TRY(call.nodes, co_await check_host(parts, request, call, is_host));
     call.request.by = is_host ? "host " + call.host : request.peer.name;
@@ -176,7 +169,7 @@ net::awaitable<Result<Json::Value>> change_maintenance(ApiParts& parts, http::Re
     }
     if (const auto view = parts.view()) {
         if (const auto why = other_host_in_the_way(*view, book, call.host)) {
-            co_return maintenance_answer("", {"waiting", *why});
+            co_return waiting_answer(*why);
         }
     }
     const auto begun =
@@ -187,7 +180,7 @@ net::awaitable<Result<Json::Value>> change_maintenance(ApiParts& parts, http::Re
 template <bool is_host>
 net::awaitable<http::Response> post_maintenance(ApiParts& parts, http::Request request) {
     const auto answer = co_await change_maintenance(parts, std::move(request), is_host);
-    co_return answer ? http::json_response(*answer) : http::error_response(answer.error());
+    co_return answer ? message_response(*answer) : http::error_response(answer.error());
 }
 
 }  // namespace

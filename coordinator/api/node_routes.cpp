@@ -1,7 +1,5 @@
 #include "coordinator/api/node_routes.hpp"
 
-#include <json/value.h>
-
 #include "common/agent_api/at_once.hpp"
 #include "common/base/advice.hpp"
 #include "common/base/json.hpp"
@@ -32,14 +30,12 @@ struct NodeCommandBody {
 
 Result<NodeCommandBody> read_node_command(const http::Request& request) {
     TRY(const auto root, parse_json(request.body.empty() ? "{}" : request.body));
-    const JsonView body(root);
-    TRY_VOID(body.only({"reason", "allow_unavailable"}));
-    TRY(const auto reason, read_reason(body));
-    TRY(const bool allow_unavailable, body.boolean_or("allow_unavailable", false));
+    TRY(const auto body, api::read_request<api::NodeCommandRequest>(root));
+    TRY(const auto reason, read_reason(JsonView(root)));
     return NodeCommandBody{
         fmt::format("{} (by {})", reason.empty() ? "requested through the API" : reason,
                     request.peer.name),
-        allow_unavailable};
+        *body.allow_unavailable};
 }
 
 struct Reservation {
@@ -49,17 +45,14 @@ struct Reservation {
 
 Result<Reservation> read_reservation(const http::Request& request) {
     TRY(const auto root, parse_json(request.body));
-    const JsonView body(root);
-    TRY_VOID(body.only({"nodes", "restart", "allow_unavailable", "dry_run"}));
-    StopRequest stop;
-    TRY(stop.nodes, body.strings("nodes"));
-    TRY(stop.restarts, body.boolean_or("restart", false));
-    TRY(stop.allow_unavailable, body.boolean_or("allow_unavailable", false));
-    if (stop.nodes.empty()) {
+    TRY(const auto body, api::read_request<api::StopReservationRequest>(root));
+    if (body.nodes.empty()) {
         return fail(ErrorKind::invalid, "/nodes: must name at least one node");
     }
-    TRY(const bool is_preview, body.boolean_or("dry_run", false));
-    return Reservation{std::move(stop), is_preview};
+    return Reservation{{.nodes = body.nodes,
+                        .restarts = *body.restart,
+                        .allow_unavailable = *body.allow_unavailable},
+                       *body.dry_run};
 }
 
 // After a yes, the nodes count as down for other requests, even before the view shows that. An
@@ -168,8 +161,8 @@ Result<agent_api::Command> checked_node_command(ApiParts& parts, Verb verb, cons
     return command;
 }
 
-boost::asio::awaitable<Result<Json::Value>> command_node(ApiParts& parts, Verb verb,
-                                                         http::Request request) {
+boost::asio::awaitable<Result<api::NodeCommand>> command_node(ApiParts& parts, Verb verb,
+                                                              http::Request request) {
     const auto name = request.parameters.at("name");
     CO_TRY(const auto body, read_node_command(request));
     Result<agent_api::Agents> agents;
@@ -208,15 +201,13 @@ boost::asio::awaitable<Result<Json::Value>> command_node(ApiParts& parts, Verb v
         co_return state ? fail(ErrorKind::refused, state->message, "NOT_CARRIED_OUT")
                         : std::unexpected(state.error());
     }
-    Json::Value out;
-    out["node"] = name;
-    co_return out;
+    co_return api::NodeCommand{name};
 }
 
 template <Verb Wanted>
 boost::asio::awaitable<http::Response> post_node_command(ApiParts& parts, http::Request request) {
     const auto answer = co_await command_node(parts, Wanted, std::move(request));
-    co_return answer ? http::json_response(*answer, 202) : http::error_response(answer.error());
+    co_return answer ? message_response(*answer, 202) : http::error_response(answer.error());
 }
 
 }  // namespace

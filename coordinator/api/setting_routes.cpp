@@ -1,7 +1,6 @@
 #include "coordinator/api/setting_routes.hpp"
 
 #include <fmt/format.h>
-#include <json/json.h>
 
 #include "common/document/owned_keys.hpp"
 #include "common/document/secrets.hpp"
@@ -28,18 +27,16 @@ net::awaitable<Response> get_drift(ApiParts& parts, Request /*request*/) {
     if (!found) {
         co_return http::error_response(found.error());
     }
-    Json::Value out;
-    out["settings"] = Json::Value(Json::arrayValue);
+    api::Drift out;
     for (const auto& drift : *found) {
-        Json::Value entry;
-        entry["node"] = drift.node;
-        entry["name"] = drift.name;
-        entry["value"] = document::shown_value(drift.name, drift.value);
-        entry["document"] =
-            drift.document.empty() ? "" : document::shown_value(drift.name, drift.document);
-        out["settings"].append(entry);
+        out.settings.push_back(
+            {.node = drift.node,
+             .name = drift.name,
+             .value = document::shown_value(drift.name, drift.value),
+             .document =
+                 drift.document.empty() ? "" : document::shown_value(drift.name, drift.document)});
     }
-    co_return http::json_response(out);
+    co_return message_response(out);
 }
 
 const char* change_by(SettingClass result) {
@@ -62,33 +59,31 @@ net::awaitable<Response> get_setting(ApiParts& parts, Request request) {
     if (!found) {
         co_return http::error_response(found.error());
     }
-    Json::Value out;
-    out["node"] = node;
-    out["name"] = name;
     const bool is_secret = found->is_secret || document::is_secret(name);
-    out["value"] = found->value && !is_secret
-                       ? Json::Value(document::shown_value(name, *found->value))
-                       : Json::Value();
-    out["is_secret"] = is_secret;
-    out["source"] = found->source;
-    out["changes"] = change_by(found->verdict.result);
-    out["why"] = document::without_secret(found->verdict.why);
+    api::Setting out{.node = node,
+                     .name = name,
+                     .is_secret = is_secret,
+                     .source = found->source,
+                     .changes = change_by(found->verdict.result),
+                     .why = document::without_secret(found->verdict.why),
+                     .explanation = found->explanation};
+    if (found->value && !is_secret) {
+        out.value = document::shown_value(name, *found->value);
+    }
     const auto view = parts.view();
     if (const auto owned = document::find_owned_key(ballast::Role::kafka, name);
         owned && !(view && view->agentless)) {
-        out["changes"] = "refused";
-        out["why"] =
+        out.changes = "refused";
+        out.why =
             fmt::format("Ballast manages this setting: {}; {}", owned->reason, owned->instead);
     }
-    out["explanation"] = found->explanation;
-    out["document"] = Json::Value();  // where the chart has it, the file tells
     if (const auto document = co_await parts.document(); document && !is_secret) {
         const auto& config = document->kafka.config;
         if (const auto said = config.find(name); said != config.end()) {
-            out["document"] = document::shown_value(name, said->second);
+            out.document = document::shown_value(name, said->second);
         }
     }
-    co_return http::json_response(out);
+    co_return message_response(out);
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 
 #include "common/base/text.hpp"
 
@@ -112,6 +113,11 @@ void transfer(Cursor& at, std::string& value) {
 }
 
 void transfer(Cursor& at, std::int64_t& value) {
+    // JSON Schema counts 1.0 as an integer. From 2^53, such a number may have been rounded.
+    if (at.is_strict && at.source->type() == Json::realValue &&
+        std::abs(at.source->asDouble()) >= 0x1p53) {
+        at.refuse("expected an integer");
+    }
     transfer_plain(at, value, &Json::Value::isInt64, "an integer");
 }
 

@@ -6,8 +6,7 @@
 #include <tuple>
 #include <utility>
 
-#include "common/base/json.hpp"
-#include "common/base/json_array.hpp"
+#include "common/base/collect.hpp"
 
 namespace ballast {
 namespace {
@@ -25,58 +24,56 @@ std::int64_t assigned_count(const kafka::GroupMember& member) {
     return count;
 }
 
-Json::Value group_member_json(const kafka::GroupMember& member) {
-    Json::Value out;
-    out["id"] = member.id;
-    out["instance_id"] = member.instance_id;
-    out["client_id"] = member.client_id;
-    out["host"] = host_of(member);
-    out["partitions"] =
-        member.assigned ? Json::Value(Json::Int64{assigned_count(member)}) : Json::Value();
-    return out;
+api::GroupDescriptionMember group_member_message(const kafka::GroupMember& member) {
+    return {.id = member.id,
+            .instance_id = member.instance_id,
+            .client_id = member.client_id,
+            .host = host_of(member),
+            .partitions = member.assigned ? api::Maybe(assigned_count(member)) : std::nullopt};
 }
 
-Json::Value group_partition_json(const GroupPartition& partition) {
-    Json::Value out;
-    out["topic"] = partition.topic;
-    out["partition"] = partition.partition;
-    out["current_offset"] = or_null(partition.committed);
-    out["log_start_offset"] = or_null(partition.start);
-    out["log_end_offset"] = or_null(partition.end);
-    out["lag"] = or_null(lag_of(partition).records);
-    out["member"] = partition.member;
-    out["problem"] = partition.problem;
-    out["members"] = Json::arrayValue;
+api::GroupDescriptionPartition group_partition_message(const GroupPartition& partition) {
+    auto members = partition.other_members;
     if (!partition.member.empty()) {
-        out["members"].append(partition.member);
+        members.insert(members.begin(), partition.member);
     }
-    for (const auto& other : partition.other_members) {
-        out["members"].append(other);
-    }
-    return out;
+    return {.topic = partition.topic,
+            .partition = partition.partition,
+            .current_offset = partition.committed,
+            .log_start_offset = partition.start,
+            .log_end_offset = partition.end,
+            .lag = lag_of(partition).records,
+            .member = partition.member,
+            .members = std::move(members),
+            .problem = partition.problem};
+}
+
+// Sets the members that an entry of the list and a description have in common.
+template <class Message>
+Message group_summary(const Group& group) {
+    const auto lag = lag_of(group);
+    return {.name = group.name,
+            .state = group.state,
+            .type = std::string(to_string(group.type)),
+            .protocol_type = group.protocol_type,
+            .coordinator = group.coordinator,
+            .lag = lag.records,
+            .lag_known = !lag.unknown && !lag.more,
+            .lag_unavailable = lag.unknown};
 }
 
 }  // namespace
 
-Json::Value group_summary_json(const Group& group) {
-    const auto lag = lag_of(group);
-    return json_object({{"name", group.name},
-                        {"state", group.state},
-                        {"protocol_type", group.protocol_type},
-                        {"coordinator", group.coordinator},
-                        {"lag", or_null(lag.records)},
-                        {"lag_known", !lag.unknown && !lag.more},
-                        {"lag_unavailable", lag.unknown},
-                        {"type", std::string(to_string(group.type))},
-                        {"members", Json::Int64{std::ssize(group.members)}}});
+api::GroupListGroup group_entry(const Group& group) {
+    auto out = group_summary<api::GroupListGroup>(group);
+    out.members = std::ssize(group.members);
+    return out;
 }
 
-Json::Value group_json(const Group& group, const GroupPartitionPage& page) {
-    auto out = group_summary_json(group);
-    out["assignor"] = group.assignor;
-    out["members"] = json_array(group.members, group_member_json);
-    out["partitions"] = Json::arrayValue;
-    out["next"] = Json::Value();
+api::GroupDescription group_message(const Group& group, const GroupPartitionPage& page) {
+    auto out = group_summary<api::GroupDescription>(group);
+    out.assignor = group.assignor;
+    out.members = to_vector(group.members, group_member_message);
     const GroupPartition* last = nullptr;
     for (const auto& partition : group.partitions) {
         if (std::tie(partition.topic, partition.partition) <=
@@ -85,11 +82,11 @@ Json::Value group_json(const Group& group, const GroupPartitionPage& page) {
              !is_unread(partition))) {
             continue;
         }
-        if (last != nullptr && out["partitions"].size() >= page.most) {
-            out["next"] = fmt::format("{}:{}", last->topic, last->partition);
+        if (last != nullptr && out.partitions.size() >= page.most) {
+            out.next = fmt::format("{}:{}", last->topic, last->partition);
             break;
         }
-        out["partitions"].append(group_partition_json(partition));
+        out.partitions.push_back(group_partition_message(partition));
         last = &partition;
     }
     return out;

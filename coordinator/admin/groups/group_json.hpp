@@ -1,21 +1,18 @@
 // Consumer groups as the HTTP API returns them. Pure.
 #pragma once
 
-#include <json/value.h>
-
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "common/base/json.hpp"
 #include "coordinator/admin/groups/group.hpp"
 #include "coordinator/admin/groups/offset_reset.hpp"
 #include "coordinator/contract/messages.hpp"
 
 namespace ballast {
 
-Json::Value group_summary_json(const Group& group);
+api::GroupListGroup group_entry(const Group& group);
 
 struct GroupPartitionPage {
     std::optional<std::int64_t> lag_above;  // only partitions whose lag may be higher
@@ -24,7 +21,7 @@ struct GroupPartitionPage {
     std::size_t most = 10'000;
 };
 // The member `next` is "TOPIC:PARTITION" if more partitions follow, and null otherwise.
-Json::Value group_json(const Group& group, const GroupPartitionPage& page);
+api::GroupDescription group_message(const Group& group, const GroupPartitionPage& page);
 
 api::GroupReset reset_message(const std::string& group, const std::vector<OffsetMove>& moves,
                               bool done);

@@ -63,27 +63,25 @@ Result<AdminAnswer> get_groups(const AdminCluster& cluster, const AdminRequest& 
     reader.list_whole_topics();
     TRY(const auto groups, reader.list(states, after, static_cast<std::size_t>(most)));
     const auto lag_above = requested_lag(request.http);
-    AdminAnswer answer;
-    answer.body["groups"] = Json::arrayValue;
+    api::GroupList out{.next = reader.next(), .warnings = reader.gaps()};
     for (const auto& group : groups) {
         if (!lag_above || may_be_above(lag_of(group), *lag_above)) {
-            answer.body["groups"].append(group_summary_json(group));
+            out.groups.push_back(group_entry(group));
         }
     }
-    answer.body["next"] = reader.next() ? Json::Value(*reader.next()) : Json::Value();
-    answer.body["warnings"] = text_array(reader.gaps());
-    return answer;
+    return AdminAnswer{api::write(out)};
 }
 
 // What cannot be read here, for example through an older agent, only leaves the member null.
-void add_late_transactions(AskedBrokers& brokers, Json::Value& rows) {
+void add_late_transactions(AskedBrokers& brokers,
+                           std::vector<api::GroupDescriptionPartition>& rows) {
     constexpr std::size_t kMostDescribed = 20;
-    std::map<std::pair<std::string, std::int32_t>, Json::Value*> by_partition;
+    std::map<std::pair<std::string, std::int64_t>, api::GroupDescriptionPartition*> by_partition;
     std::set<std::string> topics;
     for (auto& row : rows) {
-        row["late_transaction"] = Json::Value();
-        by_partition[{row["topic"].asString(), row["partition"].asInt()}] = &row;
-        topics.insert(row["topic"].asString());
+        row.late_transaction.set_null();
+        by_partition[{row.topic, row.partition}] = &row;
+        topics.insert(row.topic);
     }
     if (topics.empty()) {
         return;
@@ -102,8 +100,8 @@ void add_late_transactions(AskedBrokers& brokers, Json::Value& rows) {
     const auto late =
         find_late_transactions(brokers, std::move(partitions), kMostDescribed, SystemClock());
     for (const auto& partition : late.partitions) {
-        (*by_partition.at({partition.topic, partition.partition}))["late_transaction"] =
-            open_transaction_json(*partition.first_late());
+        by_partition.at({partition.topic, partition.partition})->late_transaction =
+            transaction_message(*partition.first_late());
     }
 }
 
@@ -122,10 +120,10 @@ Result<AdminAnswer> get_group(const AdminCluster& cluster, const AdminRequest& r
     GroupReader reader(broker_agents(cluster), kGroupLimit);
     reader.list_whole_topics();
     TRY(const auto group, reader.describe(coordinator::text_of(request.http, "group")));
-    AdminAnswer answer{.body = group_json(group, page)};
-    add_late_transactions(reader.brokers(), answer.body["partitions"]);
-    answer.body["warnings"] = text_array(reader.gaps());
-    return answer;
+    auto out = group_message(group, page);
+    add_late_transactions(reader.brokers(), out.partitions);
+    out.warnings = reader.gaps();
+    return AdminAnswer{api::write(out)};
 }
 
 // Errors: also refused, while it has members.
@@ -136,9 +134,8 @@ Result<Group> group_to_delete(GroupReader& reader, const std::string& name) {
 }
 
 // A misspelled group ID must not create a group, so that needs the member `create`.
-Result<Group> group_to_reset(GroupReader& reader, const JsonView& body, bool commits) {
-    TRY(const auto name, body.string("group"));
-    TRY(const bool may_create, body.boolean_or("create", false));
+Result<Group> group_to_reset(GroupReader& reader, const std::string& name, bool may_create,
+                             bool commits) {
     if (may_create && name.empty()) {
         return fail(ErrorKind::invalid, "/group: must not be empty");
     }
@@ -155,13 +152,13 @@ Result<Group> group_to_reset(GroupReader& reader, const JsonView& body, bool com
     return group;
 }
 
-Result<ResetTarget> requested_target(const JsonView& body) {
+Result<ResetTarget> requested_target(const api::GroupResetPlanRequest& body) {
     using To = ResetTarget::To;
     using Named = std::pair<std::string_view, To>;
     constexpr std::array kTargets{Named{"earliest", To::earliest}, Named{"latest", To::latest},
                                   Named{"offset", To::offset}, Named{"timestamp", To::time},
                                   Named{"shift", To::shift}};
-    TRY(const auto word, body.string("to"));
+    const auto& word = body.to;
     const auto* const found = std::ranges::find(kTargets, std::string_view(word), &Named::first);
     if (found == kTargets.end()) {
         return fail(ErrorKind::invalid,
@@ -169,12 +166,15 @@ Result<ResetTarget> requested_target(const JsonView& body) {
     }
     ResetTarget target{.to = found->second};
     if (target.to == To::earliest || target.to == To::latest) {
-        if (body.has("value")) {
+        if (body.value.is_set()) {
             return fail(ErrorKind::invalid, fmt::format("/value: {} takes no value", word));
         }
         return target;
     }
-    TRY(target.number, body.integer("value"));
+    if (!body.value.is_set()) {
+        return fail(ErrorKind::invalid, "/value: expected an integer");
+    }
+    target.number = *body.value;
     if (target.number < 0 && target.to != To::shift) {
         return fail(ErrorKind::invalid, fmt::format("/value: the {} must not be negative", word));
     }
@@ -182,21 +182,18 @@ Result<ResetTarget> requested_target(const JsonView& body) {
 }
 
 Result<AdminAnswer> plan_group_reset(const AdminCluster& cluster, const AdminRequest& request) {
-    const JsonView body(request.body);
-    TRY_VOID(body.only({"group", "topics", "to", "value", "create"}));
-    TRY(const auto name, body.string("group"));
+    TRY(const auto body, api::read_request<api::GroupResetPlanRequest>(request.body));
     TRY(const auto target, requested_target(body));
     TRY_VOID(refuse_null(request.body, "topics"));
-    TRY(const auto texts, body.strings("topics"));
     std::vector<ResetTopic> topics;
-    for (const auto& text : texts) {
+    for (const auto& text : *body.topics) {
         TRY(auto topic, parse_reset_topic(text));
         topics.push_back(std::move(topic));
     }
     GroupReader reader(broker_agents(cluster), kGroupLimit);
-    TRY(const auto group, group_to_reset(reader, body, false));
+    TRY(const auto group, group_to_reset(reader, body.group, *body.create, false));
     TRY(const auto moves, plan_reset(reader.brokers(), group, topics, target));
-    auto answer = reset_message(name, moves, false);
+    auto answer = reset_message(body.group, moves, false);
     answer.warnings = timestamp_warnings(moves);
     const auto effects = effects_of(offset_change(group, moves));
     answer.effects = to_vector(effects, effect_message);
@@ -206,12 +203,11 @@ Result<AdminAnswer> plan_group_reset(const AdminCluster& cluster, const AdminReq
 }
 
 Result<AdminAnswer> post_group_reset(const AdminCluster& cluster, const AdminRequest& request) {
-    const JsonView body(request.body);
     TRY(const auto reset, api::read_request<api::GroupResetRequest>(request.body));
     const auto& name = reset.group;
     TRY(auto planned, requested_moves(reset));
     GroupReader reader(broker_agents(cluster), kGroupLimit);
-    TRY(const auto group, group_to_reset(reader, body, true));
+    TRY(const auto group, group_to_reset(reader, name, *reset.create, true));
     TRY(const auto moves, recheck_reset(reader.brokers(), group, std::move(planned)));
     // The request names each old and new offset, which is the consent to skip what lies between.
     TRY(const auto approved, guard::approve(offset_change(group, moves), {.loss = true}));

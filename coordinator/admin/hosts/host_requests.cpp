@@ -15,6 +15,7 @@
 #include "common/net/look_up.hpp"
 #include "common/net/run_here.hpp"
 #include "coordinator/admin/hosts/join_tokens.hpp"
+#include "coordinator/contract/messages.hpp"
 #include "coordinator/pki/authorities.hpp"
 #include "coordinator/pki/certificates.hpp"
 #include "coordinator/platform/hosts/first_nodes.hpp"
@@ -30,8 +31,7 @@ constexpr std::size_t kLongestRack = 255;
 
 // Only the public key is taken from the signing request. The caller decides the subject and names.
 Result<std::string> sign_request(const ClusterFolder& folder, tls::CertificateRequest wanted,
-                                 const JsonView& body) {
-    TRY(const auto text, body.string("signing_request"));
+                                 const std::string& text) {
     if (text.empty()) {
         return fail(ErrorKind::invalid, "/signing_request: must not be empty");
     }
@@ -41,11 +41,11 @@ Result<std::string> sign_request(const ClusterFolder& folder, tls::CertificateRe
 
 // A host's certificate has no role, so the APIs of the coordinator and the agents refuse it.
 Result<std::string> certify_host(const ClusterFolder& folder, JoinedHost& host,
-                                 const JsonView& body) {
+                                 const std::string& signing_request) {
     TRY(const auto authorities, read_authorities(folder));
     host.issuer = authority_digest(authorities.signing);
     TRY(host.certificate,
-        sign_request(folder, {.name = host.subject, .role = tls::Role::none}, body));
+        sign_request(folder, {.name = host.subject, .role = tls::Role::none}, signing_request));
     return host.certificate;
 }
 
@@ -190,14 +190,21 @@ std::string assignment_version(const ClusterFolder& folder, const JoinedHost& ho
     return sha256_hex(facts);
 }
 
-Result<Json::Value> assignment_of(const AdminCluster& cluster, const JoinedHost& host) {
+Result<api::HostAssignment> assignment_of(const AdminCluster& cluster, const JoinedHost& host) {
     const auto& folder = cluster.folder;
-    Json::Value out;
-    TRY(out["trusted_cas"], read_file(folder.ca_certificate()));
+    api::HostAssignment out;
+    TRY(out.trusted_cas, read_file(folder.ca_certificate()));
     TRY(const auto authorities, read_authorities(folder));
-    out["signing_ca"] = authorities.signing;
-    out["requests"] = to_json_value(host.requests);
-    out["nodes"] = Json::arrayValue;
+    out.signing_ca = authorities.signing;
+    for (const auto& [node, one] : host.requests) {
+        out.requests.push_back({.node = node,
+                                .state = one.state,
+                                .state_id = one.state_id,
+                                .purge = one.purge,
+                                .loss_id = one.loss_id,
+                                .new_names = api::if_any(one.new_names),
+                                .renewal_id = one.renewal_id});
+    }
     TRY(const auto members, read_members(folder));
     const auto own = members_at(members, host.address);
     if (own.empty() && host.requests.empty()) {
@@ -205,16 +212,13 @@ Result<Json::Value> assignment_of(const AdminCluster& cluster, const JoinedHost&
     }
     TRY(const auto document, cluster.document());
     for (const auto& name : own) {
-        auto& node = out["nodes"].append(Json::objectValue);
-        node["name"] = name;
-        node["certificate_names"] =
-            text_array(names_to_certify(document, *members.named(name), host));
+        out.nodes.push_back({name, names_to_certify(document, *members.named(name), host)});
     }
-    out["members"] = to_json(members);
-    out["members_changed"] = is_present(folder.root / kMembersChanged);
-    out["configuration"] = document::to_yaml(document);
+    out.members = to_json(members);
+    out.members_changed = is_present(folder.root / kMembersChanged);
+    out.configuration = document::to_yaml(document);
     if (const auto password = find_replication_password(folder); password && !own.empty()) {
-        out["replication_password"] = *password;
+        out.replication_password = *password;
     }
     return out;
 }
@@ -224,18 +228,18 @@ std::filesystem::path update_request_file(const ClusterFolder& folder) {
 }
 
 // A request expires, so that a package which is installed much later restarts nothing.
-void add_update_request(const ClusterFolder& folder, Json::Value& pull) {
+void add_update_request(const ClusterFolder& folder, api::HostPull& pull) {
     constexpr std::chrono::minutes kUpdateLifetime{5};
     const auto stored = parse_json(read_file(update_request_file(folder)).value_or(""))
                             .value_or(Json::Value(Json::objectValue));
     const JsonView view(stored);
     const auto at = parse_rfc3339(view.string("at").value_or(""));
-    pull["update_to"] = "";
+    pull.update_to = "";
     if (at && std::chrono::abs(SystemClock().wall() - *at) < kUpdateLifetime) {
-        pull["update_to"] = view.string("version").value_or("");
-        pull["update_id"] = view.string("id").value_or("");
-        pull["allow_downgrade"] = view.boolean_or("allow_downgrade", false).value_or(false);
-        pull["coordinator_sha256"] = own_checksum();
+        pull.update_to = view.string("version").value_or("");
+        pull.update_id = view.string("id").value_or("");
+        pull.allow_downgrade = view.boolean_or("allow_downgrade", false).value_or(false);
+        pull.coordinator_sha256 = own_checksum();
     }
 }
 
@@ -249,9 +253,8 @@ bool forget_removed_nodes(JoinedHost& host) {
 }  // namespace
 
 // Tokens and sessions always have a role, so a name without one comes from a certificate.
-Result<JoinedHost> calling_host(const ClusterFolder& folder, const AdminRequest& request) {
-    const auto& peer = request.http.peer;
-    TRY(const auto name, JsonView(request.body).string("host"));
+Result<JoinedHost> calling_host(const ClusterFolder& folder, const http::Peer& peer,
+                                const std::string& name) {
     auto host = read_host(folder, name);
     if (!host && host.error().kind != ErrorKind::not_found) {
         return host;
@@ -296,14 +299,13 @@ std::string authority_digest(const std::string& certificate) {
 
 Result<AdminAnswer> get_join_authority(const AdminCluster& cluster, const AdminRequest& request) {
     TRY_VOID(check_runs_on_hosts(cluster.folder));
-    Json::Value out;
-    out["cluster"] = cluster.name;
-    out["time"] = to_rfc3339(SystemClock().wall(), true);
-    out["address"] = request.http.peer.address;
+    api::JoinAuthority out{.cluster = cluster.name,
+                           .time = to_rfc3339(SystemClock().wall(), true),
+                           .address = request.http.peer.address};
     const auto imported = read_file(cluster.folder.ca_certificate());
-    TRY(out["trusted_cas"],
+    TRY(out.trusted_cas,
         imported ? imported : read_file(cluster.folder.coordinator().ca_certificate()));
-    return AdminAnswer{.body = std::move(out)};
+    return AdminAnswer{.body = api::write(out)};
 }
 
 Result<AdminAnswer> join_host(const AdminCluster& cluster, const AdminRequest& request) {
@@ -324,11 +326,9 @@ Result<AdminAnswer> join_host(const AdminCluster& cluster, const AdminRequest& r
     TRY_VOID(check_first_host(folder, host));
     TRY_VOID(adopt_members(cluster, installed, host));
     host.subject = new_host_subject();
-    Json::Value out;
-    TRY(out["certificate"], certify_host(folder, host, view));
-    out["host"] = host.name;
-    out["address"] = host.address;
-    out["rack"] = host.rack;
+    api::JoinResult out{.host = host.name, .address = host.address, .rack = host.rack};
+    TRY(const auto signing_request, view.string("signing_request"));
+    TRY(out.certificate, certify_host(folder, host, signing_request));
     // A refused request leaves the token usable. From here on, not even a crash does.
     if (!token.is_reusable) {
         TRY_VOID(use_up_join_token(folder, secret));
@@ -337,21 +337,22 @@ Result<AdminAnswer> join_host(const AdminCluster& cluster, const AdminRequest& r
     TRY_VOID(save_host(folder, host));
     TRY(const auto joined, read_joined_hosts(folder));
     if (const int expected = expected_hosts(folder); expected > 0) {
-        out["missing_hosts"] = std::max(0, expected - static_cast<int>(joined.size()));
+        out.missing_hosts = std::max(0, expected - static_cast<int>(joined.size()));
     }
-    return AdminAnswer{.body = std::move(out),
+    return AdminAnswer{.body = api::write(out),
                        .event = fmt::format("host {} joined{} with the address {}", host.name,
                                             token.replaces.empty() ? "" : " again", host.address)};
 }
 
 Result<AdminAnswer> pull_assignment(const AdminCluster& cluster, const AdminRequest& request) {
     // Each pull is a TLS handshake. Large clusters pull less often, at 100 per second in total.
-    constexpr std::size_t kLeastIntervalMs = 1000;
-    constexpr std::size_t kMsPerNode = 10;
+    constexpr std::int64_t kLeastIntervalMs = 1000;
+    constexpr std::int64_t kMsPerNode = 10;
     const auto& folder = cluster.folder;
     const JsonView view(request.body);
     TRY_VOID(view.only({"host", "version", "report"}));
-    TRY(auto host, calling_host(folder, request));
+    TRY(const auto name, view.string("host"));
+    TRY(auto host, calling_host(folder, request.http.peer, name));
     TRY(const auto known, view.string_or("version", ""));
     TRY(const auto reported, view.object("report"));
     TRY(const auto report, parse_host_report(reported));
@@ -359,35 +360,31 @@ Result<AdminAnswer> pull_assignment(const AdminCluster& cluster, const AdminRequ
     host.report = report;
     if (forget_removed_nodes(host)) {
         TRY(const auto lock, lock_hosts(folder));
-        TRY(host, calling_host(folder, request));
+        TRY(host, calling_host(folder, request.http.peer, name));
         host.report = report;
         forget_removed_nodes(host);
         TRY_VOID(save_host(folder, host));
     }
     TRY(const bool has_placed,
         expected_hosts(folder) == 0 ? false : place_first_nodes(folder, SystemClock().wall()));
-    Json::Value out;
     // The version is taken first, so a change in between only causes one more transfer.
-    const auto version = assignment_version(folder, host);
-    out["version"] = version;
-    out["interval_ms"] =
-        Json::UInt64{std::max(kLeastIntervalMs, cluster.nodes.size() * kMsPerNode)};
+    api::HostPull out{
+        .version = assignment_version(folder, host),
+        .coordinator_version = std::string(version()),
+        .interval_ms = std::max(kLeastIntervalMs, std::ssize(cluster.nodes) * kMsPerNode)};
     add_update_request(folder, out);
-    out["coordinator_version"] = std::string(ballast::version());
-    if (version != known) {
-        TRY(out["assignment"], assignment_of(cluster, host));
+    if (out.version != known) {
+        TRY(out.assignment, assignment_of(cluster, host));
     }
     return AdminAnswer{
-        .body = std::move(out),
+        .body = api::write(out),
         .event = has_placed ? "enough hosts have joined, so the nodes are starting" : ""};
 }
 
 Result<AdminAnswer> request_update(const AdminCluster& cluster, const AdminRequest& request) {
     constexpr std::size_t kLongestVersion = 64;
-    const JsonView view(request.body);
-    TRY_VOID(view.only({"version", "allow_downgrade"}));
-    TRY(const bool allows_downgrade, view.boolean_or("allow_downgrade", false));
-    TRY(const auto wanted, view.string("version"));
+    TRY(const auto body, api::read_request<api::UpdateRequest>(request.body));
+    const auto& wanted = body.version;
     if (wanted.empty() || wanted.size() > kLongestVersion ||
         !std::ranges::all_of(wanted, [](unsigned char c) {
             return std::isalnum(c) != 0 || c == '.' || c == '-' || c == '+';
@@ -395,7 +392,7 @@ Result<AdminAnswer> request_update(const AdminCluster& cluster, const AdminReque
         return fail(ErrorKind::invalid, "/version: must be a version such as 0.3.0");
     }
     TRY_VOID(check_runs_on_hosts(cluster.folder));
-    if (!allows_downgrade && is_newer_version(version(), wanted)) {
+    if (!*body.allow_downgrade && is_newer_version(version(), wanted)) {
         return fail(ErrorKind::refused,
                     fmt::format("the coordinator runs Ballast {}, which is newer than {}; set "
                                 "/allow_downgrade to true to go back on purpose",
@@ -412,17 +409,16 @@ Result<AdminAnswer> request_update(const AdminCluster& cluster, const AdminReque
 
 Result<AdminAnswer> sign_for_host(const AdminCluster& cluster, const AdminRequest& request) {
     const auto& folder = cluster.folder;
-    const JsonView view(request.body);
-    TRY_VOID(view.only({"host", "node", "signing_request"}));
-    TRY(auto host, calling_host(folder, request));
-    TRY(const auto name, view.string_or("node", ""));
-    Json::Value out;
+    TRY(const auto body, api::read_request<api::HostCertificateRequest>(request.body));
+    TRY(auto host, calling_host(folder, request.http.peer, body.host));
+    const auto& name = *body.node;
+    api::HostCertificate out;
     if (name.empty()) {
         TRY(const auto lock, lock_hosts(folder));
-        TRY(host, calling_host(folder, request));
-        TRY(out["certificate"], certify_host(folder, host, view));
+        TRY(host, calling_host(folder, request.http.peer, body.host));
+        TRY(out.certificate, certify_host(folder, host, body.signing_request));
         TRY_VOID(save_host(folder, host));
-        return AdminAnswer{.body = std::move(out)};
+        return AdminAnswer{.body = api::write(out)};
     }
     TRY(const auto members, read_members(folder));
     const auto* const node = members.named(name);
@@ -431,12 +427,12 @@ Result<AdminAnswer> sign_for_host(const AdminCluster& cluster, const AdminReques
                     fmt::format("{} is not a node of host {}", name, host.name));
     }
     TRY(const auto document, cluster.document());
-    TRY(out["certificate"], sign_request(folder,
-                                         {.name = name,
-                                          .role = tls::Role::node,
-                                          .addresses = names_to_certify(document, *node, host)},
-                                         view));
-    return AdminAnswer{.body = std::move(out)};
+    TRY(out.certificate, sign_request(folder,
+                                      {.name = name,
+                                       .role = tls::Role::node,
+                                       .addresses = names_to_certify(document, *node, host)},
+                                      body.signing_request));
+    return AdminAnswer{.body = api::write(out)};
 }
 
 }  // namespace ballast

@@ -15,7 +15,8 @@ Result<AdminAnswer> request_update(const AdminCluster& cluster, const AdminReque
 Result<AdminAnswer> sign_for_host(const AdminCluster& cluster, const AdminRequest& request);
 
 // The host that the body names, if the request has its certificate. Errors: refused, invalid, io.
-Result<JoinedHost> calling_host(const ClusterFolder& folder, const AdminRequest& request);
+Result<JoinedHost> calling_host(const ClusterFolder& folder, const http::Peer& peer,
+                                const std::string& name);
 
 // Errors: refused.
 Result<void> check_runs_on_hosts(const ClusterFolder& folder);

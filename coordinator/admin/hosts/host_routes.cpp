@@ -6,6 +6,7 @@
 #include "common/base/text.hpp"
 #include "coordinator/admin/hosts/host_requests.hpp"
 #include "coordinator/admin/hosts/join_tokens.hpp"
+#include "coordinator/contract/messages.hpp"
 #include "coordinator/pki/authorities.hpp"
 #include "coordinator/platform/hosts/first_nodes.hpp"
 #include "coordinator/platform/hosts/joined_hosts.hpp"
@@ -24,19 +25,23 @@ std::string problem_of(const JoinedHost& host, const std::vector<std::string>& t
                                                     : "its host service is not responding";
 }
 
-Json::Value host_entry(const JoinedHost& host, const ClusterNodes& members) {
-    Json::Value out;
-    out["name"] = host.name;
-    out["address"] = host.address;
-    out["rack"] = host.rack;
-    out["joined"] = !host.name.empty();
-    out["nodes"] = text_array(members_at(members, host.address));
-    out["last_contact"] = host.last_contact ? to_rfc3339(*host.last_contact) : Json::Value();
-    out["kafka_versions"] = text_array(host.report.kafka_versions);
-    out["java_version"] = host.report.java_version;
-    out["ballast"] = to_json_value(host.report.ballast);
-    out["problem"] = "";
-    return out;
+api::HostEntry host_entry(const JoinedHost& host, const ClusterNodes& members) {
+    const auto& programs = host.report.ballast;
+    return {.name = host.name,
+            .address = host.address,
+            .rack = host.rack,
+            .joined = !host.name.empty(),
+            .nodes = members_at(members, host.address),
+            .last_contact =
+                host.last_contact ? api::Maybe(to_rfc3339(*host.last_contact)) : std::nullopt,
+            .kafka_versions = host.report.kafka_versions,
+            .java_version = host.report.java_version,
+            .ballast = api::HostPrograms{.running = programs.running,
+                                         .installed = programs.installed,
+                                         .agent = programs.agent,
+                                         .agent_sha256 = programs.agent_sha256,
+                                         .coordinator_sha256 = programs.coordinator_sha256,
+                                         .service_outdated = programs.is_service_outdated}};
 }
 
 Result<AdminAnswer> list_hosts(const AdminCluster& cluster, const AdminRequest& /*request*/) {
@@ -50,14 +55,13 @@ Result<AdminAnswer> list_hosts(const AdminCluster& cluster, const AdminRequest& 
         trusted.push_back(authorities->signing);
         std::ranges::transform(trusted, trusted.begin(), authority_digest);
     }
-    Json::Value out;
-    out["hosts"] = Json::arrayValue;
+    api::HostList out{.members = to_json(members), .has_ca_key = is_present(folder.ca_key())};
     for (const auto& host : hosts) {
-        auto& entry = out["hosts"].append(host_entry(host, members));
-        entry["problem"] = problem_of(host, trusted);
+        auto& entry = out.hosts.emplace_back(host_entry(host, members));
+        entry.problem = problem_of(host, trusted);
         if (const auto open = cluster.maintenances.find(host.name);
             open != cluster.maintenances.end()) {
-            entry["maintenance"] = open->second;
+            entry.maintenance = open->second;
         }
     }
     bool all_joined = true;
@@ -65,18 +69,15 @@ Result<AdminAnswer> list_hosts(const AdminCluster& cluster, const AdminRequest& 
         if (std::ranges::count(hosts, node.address, &JoinedHost::address) == 0) {
             all_joined = false;
             hosts.push_back({.name = {}, .address = node.address});
-            out["hosts"].append(host_entry(hosts.back(), members));
+            out.hosts.emplace_back(host_entry(hosts.back(), members));
         }
     }
-    const bool has_key = is_present(folder.ca_key());
-    out["has_ca_key"] = has_key;
-    out["node_control"] = has_key && all_joined ? "coordinator" : "bundles";
-    out["members"] = to_json(members);
-    out["missing_hosts"] = std::max(0, expected_hosts(folder) - static_cast<int>(hosts.size()));
+    out.node_control = out.has_ca_key && all_joined ? "coordinator" : "bundles";
+    out.missing_hosts = std::max(0, expected_hosts(folder) - static_cast<int>(hosts.size()));
     if (is_present(folder.root / kMembersChanged)) {
-        out["changed_members"] = to_json(members);
+        out.changed_members = to_json(members);
     }
-    return AdminAnswer{.body = std::move(out)};
+    return AdminAnswer{.body = api::write(out)};
 }
 
 Result<AdminAnswer> remove_host(const AdminCluster& cluster, const AdminRequest& request) {
@@ -102,9 +103,8 @@ Result<AdminAnswer> remove_host(const AdminCluster& cluster, const AdminRequest&
                     "HOST_HAS_NODES");
     }
     TRY_VOID(forget_host(folder, host.name));
-    Json::Value out;
-    out["removed"] = host.name;
-    return AdminAnswer{.body = std::move(out), .event = "removed host " + host.name};
+    return AdminAnswer{.body = api::write(api::RemovedHost{host.name}),
+                       .event = "removed host " + host.name};
 }
 
 // The handler authenticates the caller itself, by a join token or a host's certificate.

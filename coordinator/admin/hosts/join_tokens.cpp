@@ -6,6 +6,7 @@
 #include "common/base/plural.hpp"
 #include "common/net/address.hpp"
 #include "coordinator/admin/hosts/host_requests.hpp"
+#include "coordinator/contract/messages.hpp"
 #include "coordinator/pki/certificates.hpp"
 #include "coordinator/platform/hosts/joined_hosts.hpp"
 
@@ -14,7 +15,6 @@ namespace {
 
 constexpr std::size_t kJoinSecretBytes = 32;
 constexpr std::int64_t kUsualTokenSeconds = 3600;
-constexpr std::int64_t kMostTokenSeconds = 86400;
 constexpr std::size_t kMostJoinTokens = 2000;
 
 // Backups leave this directory out, so a restore cannot bring a used token back.
@@ -53,17 +53,12 @@ std::size_t drop_expired_tokens(const ClusterFolder& folder) {
 
 Result<AdminAnswer> create_join_token(const AdminCluster& cluster, const AdminRequest& request) {
     const auto& folder = cluster.folder;
-    const JsonView view(request.body);
-    TRY_VOID(view.only({"ttl_seconds", "replace", "reusable"}));
-    TRY(const auto seconds, view.integer_or("ttl_seconds", kUsualTokenSeconds));
-    TRY(const auto replaces, view.string_or("replace", ""));
-    TRY(const bool is_reusable, view.boolean_or("reusable", false));
+    TRY(const auto body, api::read_request<api::JoinTokenRequest>(request.body));
+    const auto seconds = body.ttl_seconds.optional().value_or(kUsualTokenSeconds);
+    const auto& replaces = *body.replace;
+    const bool is_reusable = *body.reusable;
     if (is_reusable && !replaces.empty()) {
         return fail(ErrorKind::invalid, "a token that replaces a host cannot be reusable");
-    }
-    if (seconds < 1 || seconds > kMostTokenSeconds) {
-        return fail(ErrorKind::invalid,
-                    fmt::format("/ttl_seconds: must be from 1 to {}", kMostTokenSeconds));
     }
     TRY_VOID(check_runs_on_hosts(folder));
     if (!is_present(folder.ca_key())) {
@@ -93,17 +88,16 @@ Result<AdminAnswer> create_join_token(const AdminCluster& cluster, const AdminRe
     stored["reusable"] = is_reusable;
     TRY_VOID(write_file_durably(join_tokens(folder) / sha256_hex(secret), to_json(stored),
                                 kPrivateFile));
-    Json::Value out;
-    out["token"] = fmt::format("{}.{}", sha256_hex(trusted), secret);
-    out["url"] = coordinator_url(members.coordinator);
-    out["expires"] = expires;
+    api::JoinToken out{.token = fmt::format("{}.{}", sha256_hex(trusted), secret),
+                       .url = coordinator_url(members.coordinator),
+                       .expires = expires};
     if (const auto host = read_host(folder, replaces)) {
-        out["host"] = host->name;
-        out["address"] = host->address;
+        out.host = host->name;
+        out.address = host->address;
     } else if (const auto* const node = members.named(replaces)) {
-        out["address"] = node->address;
+        out.address = node->address;
     }
-    return AdminAnswer{.body = std::move(out),
+    return AdminAnswer{.body = api::write(out),
                        .event = fmt::format("created a {}join token{} that expires at {}",
                                             is_reusable ? "reusable " : "",
                                             replaces.empty() ? "" : " for " + replaces, expires)};
@@ -120,9 +114,8 @@ Result<AdminAnswer> revoke_join_tokens(const AdminCluster& cluster,
     for (const auto& file : files) {
         TRY_VOID(write_file_durably(file, "", kPrivateFile));
     }
-    Json::Value out;
-    out["revoked"] = Json::UInt64{count};
-    return AdminAnswer{.body = std::move(out), .event = "revoked " + counted(count, "join token")};
+    const api::RevokedJoinTokens out{static_cast<std::int64_t>(count)};
+    return AdminAnswer{.body = api::write(out), .event = "revoked " + counted(count, "join token")};
 }
 
 Result<JoinToken> find_join_token(const ClusterFolder& folder, const std::string& secret) {

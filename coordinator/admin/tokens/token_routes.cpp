@@ -10,6 +10,7 @@
 #include "common/base/text.hpp"
 #include "coordinator/admin/admin_route.hpp"
 #include "coordinator/admin/tokens/named_tokens.hpp"
+#include "coordinator/contract/messages.hpp"
 #include "coordinator/operations/journal/staged.hpp"
 
 namespace ballast {
@@ -60,17 +61,15 @@ Result<void> check_room_for(const std::string& name, const std::vector<NamedToke
 
 Result<AdminAnswer> create_token(const AdminCluster& cluster, const AdminRequest& request) {
     constexpr std::size_t kSecretBytes = 32;
-    const JsonView body(request.body);
-    TRY_VOID(body.only({"name", "role", "read_records"}));
+    TRY(const auto body, api::read_request<api::TokenRequest>(request.body));
+    TRY_VOID(check_token_name(body.name));
     const auto secret = "ballast_" + random_hex(kSecretBytes);
     NamedToken token{.digest = sha256_hex(secret),
                      .created = to_rfc3339(SystemClock().wall()),
                      .created_by = request.http.peer.name};
-    TRY(token.name, body.string("name"));
-    TRY_VOID(check_token_name(token.name));
-    TRY(const auto role, body.string("role"));
-    TRY(token.role, parse_token_role(role));
-    TRY(token.reads_records, body.boolean_or("read_records", false));
+    token.name = body.name;
+    token.reads_records = *body.read_records;
+    TRY(token.role, parse_token_role(body.role));
 
     TRY(const auto lock, lock_state(cluster.folder));
     TRY(auto tokens, read_named_tokens(cluster.folder));
@@ -86,7 +85,7 @@ Result<AdminAnswer> create_token(const AdminCluster& cluster, const AdminRequest
     }
     AdminAnswer answer{
         .body = describe_token(token),
-        .event = fmt::format("created the API token {} with the role {}{}", token.name, role,
+        .event = fmt::format("created the API token {} with the role {}{}", token.name, body.role,
                              token.reads_records ? " and the right to read records" : "")};
     answer.body["token"] = secret;
     return answer;
@@ -129,13 +128,12 @@ Result<AdminAnswer> revoke_token(const AdminCluster& cluster, const AdminRequest
 }
 
 Result<AdminAnswer> get_caller(const AdminCluster& /*cluster*/, const AdminRequest& request) {
-    AdminAnswer answer;
-    answer.body["name"] = request.http.peer.name;
-    answer.body["role"] = std::string(tls::role_name(request.http.peer.role));
-    if (request.http.peer.reads_records) {
-        answer.body["read_records"] = true;
+    const auto& peer = request.http.peer;
+    api::Caller caller{.name = peer.name, .role = std::string(tls::role_name(peer.role))};
+    if (peer.reads_records) {
+        caller.read_records = true;
     }
-    return answer;
+    return AdminAnswer{api::write(caller)};
 }
 
 }  // namespace

@@ -1,24 +1,20 @@
 #include "coordinator/admin/topics/producer_routes.hpp"
 
-#include "common/base/json.hpp"
-#include "common/base/json_array.hpp"
+#include "common/base/collect.hpp"
 #include "coordinator/admin/topics/partition_logs.hpp"
 #include "coordinator/admin/topics/topic_client.hpp"
 
 namespace ballast {
 namespace {
 
-Json::Value partition_producers_json(const PartitionTransactions& partition) {
-    Json::Value out;
-    out["partition"] = partition.partition;
-    out["leader"] = partition.leader < 0 ? Json::Value() : Json::Value(partition.leader);
-    out["producer_ids"] =
-        partition.producer_ids ? Json::Value(Json::Int64{*partition.producer_ids}) : Json::Value();
-    out["open_transactions"] =
-        partition.producer_ids ? Json::Value(Json::Int64{partition.open_count}) : Json::Value();
-    out["transactions"] = json_array(partition.open, open_transaction_json);
-    out["problem"] = partition.problem ? partition.problem->message : "";
-    return out;
+api::TopicProducersPartition producers_message(const PartitionTransactions& partition) {
+    return {.partition = partition.partition,
+            .leader = partition.leader < 0 ? std::nullopt : std::optional(partition.leader),
+            .producer_ids = partition.producer_ids,
+            .open_transactions =
+                partition.producer_ids ? std::optional(partition.open_count) : std::nullopt,
+            .transactions = to_vector(partition.open, transaction_message),
+            .problem = partition.problem ? partition.problem->message : ""};
 }
 
 std::vector<PartitionTransactions> partitions_after(const kafka::Topic& topic, std::int64_t after) {
@@ -47,38 +43,31 @@ Result<AdminAnswer> get_producers(const AdminCluster& cluster, const AdminReques
         client.brokers(),
         std::span(partitions).first(std::min(partitions.size(), kPartitionsPerPage)), SystemClock(),
         std::chrono::seconds{10});
-    AdminAnswer answer;
-    answer.body["topic"] = name;
-    answer.body["partitions"] = Json::arrayValue;
-    std::vector<std::string> warnings;
+    api::TopicProducers out{.topic = name};
     for (const auto& partition : std::span(partitions).first(tried)) {
-        answer.body["partitions"].append(partition_producers_json(partition));
+        out.partitions.push_back(producers_message(partition));
         if (partition.problem) {
             auto text = "the list is incomplete: " + partition.problem->message;
-            if (std::ranges::count(warnings, text) == 0) {
-                warnings.push_back(std::move(text));
+            if (std::ranges::count(out.warnings, text) == 0) {
+                out.warnings.push_back(std::move(text));
             }
         }
     }
-    answer.body["next"] = tried < partitions.size()
-                              ? Json::Value(std::to_string(partitions[tried - 1].partition))
-                              : Json::Value();
-    answer.body["warnings"] = text_array(warnings);
-    return answer;
+    if (tried < partitions.size()) {
+        out.next = std::to_string(partitions[tried - 1].partition);
+    }
+    return AdminAnswer{api::write(out)};
 }
 
 }  // namespace
 
-Json::Value open_transaction_json(const OpenTransaction& transaction) {
-    Json::Value out;
-    out["producer_id"] = Json::Int64{transaction.producer_id};
-    out["producer_epoch"] = transaction.producer_epoch;
-    out["start_offset"] = Json::Int64{transaction.start_offset};
-    out["age_seconds"] =
-        transaction.age ? Json::Value(Json::Int64{transaction.age->count()}) : Json::Value();
-    out["transactional_id"] = transaction.transactional_id;
-    out["late"] = transaction.is_late;
-    return out;
+api::OpenTransaction transaction_message(const OpenTransaction& transaction) {
+    return {.producer_id = transaction.producer_id,
+            .producer_epoch = transaction.producer_epoch,
+            .start_offset = transaction.start_offset,
+            .age_seconds = transaction.age ? std::optional(transaction.age->count()) : std::nullopt,
+            .transactional_id = transaction.transactional_id,
+            .late = transaction.is_late};
 }
 
 AdminRoute producer_route() {

@@ -3,11 +3,12 @@
 
 #include "coordinator/admin/admin_route.hpp"
 #include "coordinator/admin/topics/open_transactions.hpp"
+#include "coordinator/contract/messages.hpp"
 
 namespace ballast {
 
 AdminRoute producer_route();
 
-Json::Value open_transaction_json(const OpenTransaction& transaction);
+api::OpenTransaction transaction_message(const OpenTransaction& transaction);
 
 }  // namespace ballast

@@ -68,6 +68,15 @@ int print_or_report(const Result<Answer>& answer, OutputFormat format,
 int print_or_report(const Result<Json::Value>& answer, OutputFormat format, Page page,
                     Terminal& terminal);
 
+// For a page that takes a message. JSON and YAML keep the members that this version does not know.
+template <class Answer>
+int print_or_report(const Result<Json::Value>& answer, OutputFormat format,
+                    std::string (*page)(const Answer&, const Terminal&), Terminal& terminal) {
+    return is_structured(format)
+               ? print_or_report(answer, format, Page(), terminal)
+               : print_or_report(api::read<Answer>(answer), format, page, terminal);
+}
+
 // Copies the members of an object into the result that `-o json` prints at the end.
 void add_to_result(const Json::Value& members, Terminal& terminal);
 // Gives that result the members that every command has which may start an operation.

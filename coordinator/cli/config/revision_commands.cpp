@@ -15,24 +15,23 @@
 namespace ballast::cli {
 namespace {
 
-std::string list_page(const Json::Value& answer, const Terminal& terminal) {
+std::string list_page(const api::Revisions& answer, const Terminal& terminal) {
     Table table({{"REVISION", true}, {"SINCE"}, {"KAFKA"}, {"BY"}, {"REASON"}});
-    for (const auto& revision : answer["revisions"]) {
-        table.add({{revision["number"].asString()},
-                   {or_dash(revision["at"].asString())},
-                   {or_dash(revision["kafka_version"].asString())},
-                   {or_dash(revision["by"].asString())},
-                   {or_dash(revision["reason"].asString())}});
+    for (const auto& revision : answer.revisions) {
+        table.add({{std::to_string(revision.number)},
+                   {or_dash(revision.at)},
+                   {or_dash(revision.kafka_version)},
+                   {or_dash(revision.by)},
+                   {or_dash(revision.reason)}});
     }
     return table.render(terminal);
 }
 
-std::string text_page(const Json::Value& revision, const Terminal& /*terminal*/) {
-    return revision_text(
-        revision["number"].asInt(),
-        fmt::format(", since {} by {}: {}", or_dash(revision["at"].asString()),
-                    or_dash(revision["by"].asString()), or_dash(revision["reason"].asString())),
-        revision["text"].asString());
+std::string text_page(const api::Revision& revision, const Terminal& /*terminal*/) {
+    return revision_text(static_cast<int>(revision.number),
+                         fmt::format(", since {} by {}: {}", or_dash(revision.at),
+                                     or_dash(revision.by), or_dash(revision.reason)),
+                         *revision.text);
 }
 
 std::string differences_page(const Json::Value& answer, const Terminal& /*terminal*/) {
@@ -103,8 +102,7 @@ Result<int> run_revisions_show(const Reader& read, const ClusterChoice& choice,
     TRY(auto answer, numbers.empty() ? get_current_revision(coordinator)
                                      : get_revision(coordinator, numbers.front()));
     hide_secrets_on_screen(answer, terminal);
-    print(answer, read.output(), text_page, terminal);
-    return kExitDone;
+    return print_or_report(answer, read.output(), text_page, terminal);
 }
 
 Result<int> run_revisions_diff(const Reader& read, const ClusterChoice& choice,

@@ -62,7 +62,8 @@ Result<int> run_group_list(const Reader& read, const ClusterChoice& choice, Term
     if (read.flag("stalled")) {
         TRY(list, keep_stalled(std::move(list)));
     }
-    terminal.write(render_groups(list, read.output(), terminal));
+    TRY(const auto page, render_groups(list, read.output(), terminal));
+    terminal.write(page);
     return report_gaps(terminal, list);
 }
 
@@ -71,7 +72,8 @@ Result<int> run_group_describe(const Reader& read, const ClusterChoice& choice,
     auto call = call_with_lag_filter("/v1/group", read);
     call.query["group"] = read.argument();
     TRY(const auto group, call_all_pages(choice, call, {"partitions"}));
-    terminal.write(render_group(group, !read.integer("lag-above"), read.output(), terminal));
+    TRY(const auto page, render_group(group, !read.integer("lag-above"), read.output(), terminal));
+    terminal.write(page);
     return report_gaps(terminal, group);
 }
 

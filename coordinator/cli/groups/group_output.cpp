@@ -13,14 +13,15 @@
 #include "coordinator/cli/output/table.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
 #include "coordinator/cli/topics/producers_command.hpp"
+#include "coordinator/contract/messages.hpp"
 
 namespace ballast::cli {
 namespace {
 
-std::string total_lag(const Json::Value& group) {
-    const bool may_be_more = !group["lag"].isNull() && !group["lag_known"].asBool();
-    return group["lag_unavailable"].asBool() ? "unknown"
-                                             : number_cell(group["lag"]) + (may_be_more ? "+" : "");
+template <class Summary>
+std::string total_lag(const Summary& group) {
+    const bool may_be_more = group.lag.is_set() && !group.lag_known;
+    return group.lag_unavailable ? "unknown" : number_or(group.lag) + (may_be_more ? "+" : "");
 }
 
 // What both commands say of a group.
@@ -29,59 +30,55 @@ Json::Value summary(const Json::Value& group) {
                                 "type", "stalled", "stalled_seconds", "rebalance_reason"});
 }
 
-std::string stalled_for(const Json::Value& entry) {
-    return format_duration(std::chrono::seconds{entry["stalled_seconds"].asInt64()});
+std::string stalled_for(std::int64_t seconds) {
+    return format_duration(std::chrono::seconds{seconds});
 }
 
-std::string head_line(const Json::Value& group, const Terminal& terminal) {
-    const auto members = group["members"].size();
-    const auto assignor = group["assignor"].asString();
-    const auto type = group["type"].asString();
+std::string head_line(const api::GroupDescription& group, const Terminal& terminal) {
     return fmt::format("{}: {}, {}, lag {}, coordinator {}{}{}\n",
-                       terminal.paint(Colour::bold, printable(group["name"].asString())),
-                       group["state"].asString(), counted(members, "member"), total_lag(group),
-                       group["coordinator"].asString(),
-                       assignor.empty() ? "" : ", assignor " + printable(assignor),
-                       type == "classic" ? "" : ", type " + type);
+                       terminal.paint(Colour::bold, printable(group.name)), group.state,
+                       counted(group.members.size(), "member"), total_lag(group), group.coordinator,
+                       group.assignor.empty() ? "" : ", assignor " + printable(group.assignor),
+                       group.type == "classic" ? "" : ", type " + group.type);
 }
 
-std::string note_of(const Json::Value& partition) {
-    if (const auto& late = partition["late_transaction"]; late.isObject()) {
+std::string note_of(const api::GroupDescriptionPartition& partition) {
+    if (partition.late_transaction.is_set()) {
         return fmt::format("a late transaction holds read_committed consumers at offset {}",
-                           late["start_offset"].asInt64());
+                           partition.late_transaction->start_offset);
     }
-    const auto& committed = partition["current_offset"];
-    if (partition["stalled_seconds"].isIntegral()) {
-        return "stalled for " + stalled_for(partition);
+    const auto& committed = partition.current_offset;
+    if (partition.stalled_seconds.is_set()) {
+        return "stalled for " + stalled_for(*partition.stalled_seconds);
     }
-    if (const auto waiting =
-            partition["log_end_offset"].asInt64() - partition["log_start_offset"].asInt64();
-        committed.isNull() && partition["member"] == "" && partition["problem"] == "" &&
+    if (const auto waiting = *partition.log_end_offset - *partition.log_start_offset;
+        !committed.is_set() && partition.member.empty() && partition.problem.empty() &&
         waiting > 0) {
         return fmt::format("no member and no committed offset: {} unread",
                            counted(waiting, "record"));
     }
-    const auto deleted = partition["log_start_offset"].asInt64() - committed.asInt64();
-    if (!committed.isNull() && deleted > 0) {
+    const auto deleted = *partition.log_start_offset - *committed;
+    if (committed.is_set() && deleted > 0) {
         return fmt::format("committed offset is below the log start: {} deleted unread",
                            counted(deleted, "record"));
     }
-    return partition["lag"].asInt64() < 0 ? "committed offset is past the log end"
-                                          : partition["problem"].asString();
+    return *partition.lag < 0 ? "committed offset is past the log end" : partition.problem;
 }
 
-void add_member(const Json::Value& member, bool with_instance, std::vector<Cell>& row) {
-    row.push_back({or_dash(member["id"].asString())});
+void add_member(const api::GroupDescriptionMember& member, bool with_instance,
+                std::vector<Cell>& row) {
+    row.push_back({or_dash(member.id)});
     if (with_instance) {
-        row.push_back({or_dash(member["instance_id"].asString())});
+        row.push_back({or_dash(member.instance_id)});
     }
-    row.push_back({or_dash(member["host"].asString())});
-    row.push_back({or_dash(member["client_id"].asString())});
+    row.push_back({or_dash(member.host)});
+    row.push_back({or_dash(member.client_id)});
 }
 
 }  // namespace
 
-std::string render_groups(const Json::Value& list, OutputFormat format, const Terminal& terminal) {
+Result<std::string> render_groups(const Json::Value& list, OutputFormat format,
+                                  const Terminal& terminal) {
     if (format != OutputFormat::table) {
         Json::Value groups(Json::arrayValue);
         for (const auto& group : list["groups"]) {
@@ -94,6 +91,7 @@ std::string render_groups(const Json::Value& list, OutputFormat format, const Te
                                             {"warnings", list.get("warnings", Json::arrayValue)}}),
                                format);
     }
+    TRY(const auto listed, api::read<api::GroupList>(list));
     Table table({{.title = "NAME"},
                  {.title = "STATE"},
                  {.title = "PROTOCOL"},
@@ -102,38 +100,39 @@ std::string render_groups(const Json::Value& list, OutputFormat format, const Te
                  {.title = "COORDINATOR"},
                  {.title = "TYPE"},
                  {.title = "STALLED"}});
-    for (const auto& group : list["groups"]) {
-        table.add(
-            {{group["name"].asString()},
-             {group["state"].asString()},
-             {or_dash(group["protocol_type"].asString())},
-             {number_cell(group["members"])},
-             {total_lag(group)},
-             {group["coordinator"].asString()},
-             {group["type"].asString()},
-             group["stalled"].asBool() ? Cell{stalled_for(group), Colour::yellow} : Cell{"-"}});
+    for (const auto& group : listed.groups) {
+        table.add({{group.name},
+                   {group.state},
+                   {or_dash(group.protocol_type)},
+                   {std::to_string(group.members)},
+                   {total_lag(group)},
+                   {group.coordinator},
+                   {group.type},
+                   *group.stalled ? Cell{stalled_for(*group.stalled_seconds), Colour::yellow}
+                                  : Cell{"-"}});
     }
     return table.render(terminal);
 }
 
-std::string render_group(const Json::Value& group, bool idle_members, OutputFormat format,
-                         const Terminal& terminal) {
+Result<std::string> render_group(const Json::Value& described, bool idle_members,
+                                 OutputFormat format, const Terminal& terminal) {
     if (format != OutputFormat::table) {
-        auto answer = summary(group);
-        answer["assignor"] = group["assignor"];
+        auto answer = summary(described);
+        answer["assignor"] = described["assignor"];
         answer["members"] = pick_from_each(
-            group["members"], {"id", "instance_id", "client_id", "host", "partitions"});
+            described["members"], {"id", "instance_id", "client_id", "host", "partitions"});
         answer["partitions"] = pick_from_each(
-            group["partitions"],
+            described["partitions"],
             {"topic", "partition", "current_offset", "log_end_offset", "lag", "member", "problem",
              "members", "log_start_offset", "late_transaction", "stalled_seconds"});
         return structured_text(answer, format);
     }
-    std::map<std::string, Json::Value> members;
+    TRY(const auto group, api::read<api::GroupDescription>(described));
+    std::map<std::string, api::GroupDescriptionMember> members;
     bool with_instance = false;
-    for (const auto& member : group["members"]) {
-        members[member["id"].asString()] = member;
-        with_instance = with_instance || !member["instance_id"].asString().empty();
+    for (const auto& member : group.members) {
+        members[member.id] = member;
+        with_instance = with_instance || !member.instance_id.empty();
     }
     std::vector<Column> columns{{.title = "TOPIC"},
                                 {.title = "PARTITION", .right = true},
@@ -149,36 +148,35 @@ std::string render_group(const Json::Value& group, bool idle_members, OutputForm
     }
     Table table(std::move(columns));
     std::string advice;
-    for (const auto& partition : group["partitions"]) {
-        const auto topic = partition["topic"].asString();
-        if (advice.empty() && partition["late_transaction"].isObject()) {
+    for (const auto& partition : group.partitions) {
+        const auto& topic = partition.topic;
+        if (advice.empty() && partition.late_transaction.is_set()) {
             advice = late_transaction_advice(topic);
         }
-        const auto number = number_cell(partition["partition"]);
-        const bool has_problem = !partition["problem"].asString().empty();
-        const auto& end = partition["log_end_offset"];
+        const auto number = std::to_string(partition.partition);
+        const bool has_problem = !partition.problem.empty();
         std::vector<Cell> row{{topic},
                               {number},
-                              {number_cell(partition["current_offset"])},
-                              {has_problem && end.isNull() ? "unknown" : number_cell(end)},
-                              {has_problem ? "unknown" : number_cell(partition["lag"])}};
-        add_member(members[partition["member"].asString()], with_instance, row);
+                              {number_or(partition.current_offset)},
+                              {number_or(partition.log_end_offset, has_problem ? "unknown" : "-")},
+                              {has_problem ? "unknown" : number_or(partition.lag)}};
+        add_member(members[partition.member], with_instance, row);
         row.push_back({note_of(partition), Colour::yellow});
         table.add(std::move(row));
-        for (Json::ArrayIndex i = 1; i < partition["members"].size(); ++i) {
+        for (std::size_t i = 1; i < partition.members.size(); ++i) {
             std::vector<Cell> also{{topic}, {number}, {""}, {""}, {""}};
-            add_member(members[partition["members"][i].asString()], with_instance, also);
+            add_member(members[partition.members[i]], with_instance, also);
             table.add(std::move(also));
         }
     }
-    for (const auto& member : group["members"]) {
-        if (idle_members && member["partitions"].asInt64() == 0) {
+    for (const auto& member : group.members) {
+        if (idle_members && *member.partitions == 0) {
             std::vector<Cell> row{{"-"}, {"-"}, {"-"}, {"-"}, {"-"}};
             add_member(member, with_instance, row);
             table.add(std::move(row));
         }
     }
-    if (const auto reason = group["rebalance_reason"].asString(); !reason.empty()) {
+    if (const auto& reason = *group.rebalance_reason; !reason.empty()) {
         advice += fmt::format("the group keeps rebalancing: {}\n", printable(reason));
     }
     return head_line(group, terminal) + table.render(terminal) + advice;

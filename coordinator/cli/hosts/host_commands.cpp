@@ -23,28 +23,23 @@
 namespace ballast::cli {
 namespace {
 
-std::string listed(const Json::Value& object, const char* key) {
-    return or_dash(join(JsonView(object).strings(key).value_or(std::vector<std::string>()), ", "));
-}
-
-std::string last_contact_of(const Json::Value& host) {
-    const auto then = parse_rfc3339(host["last_contact"].asString());
+std::string last_contact_of(const api::HostEntry& host) {
+    const auto then = parse_rfc3339(*host.last_contact);
     if (!then) {
-        return host["joined"].asBool() ? "never" : "not joined";
+        return host.joined ? "never" : "not joined";
     }
     const auto ago = std::chrono::duration_cast<std::chrono::seconds>(SystemClock().wall() - *then);
     return format_duration(std::max(ago, std::chrono::seconds(0))) + " ago";
 }
 
-std::string remark_on(const Json::Value& host) {
-    auto problem = host["problem"].asString();
-    return host.isMember("maintenance")
-               ? fmt::format("in maintenance ({}){}{}", host["maintenance"].asString(),
-                             problem.empty() ? "" : "; ", problem)
-               : problem;
+std::string remark_on(const api::HostEntry& host) {
+    const auto& problem = host.problem;
+    return host.maintenance.is_set() ? fmt::format("in maintenance ({}){}{}", *host.maintenance,
+                                                   problem.empty() ? "" : "; ", problem)
+                                     : problem;
 }
 
-std::string hosts_page(const Json::Value& answer, const Terminal& terminal) {
+std::string hosts_page(const api::HostList& answer, const Terminal& terminal) {
     Table table({{"HOST"},
                  {"ADDRESS"},
                  {"RACK"},
@@ -54,26 +49,26 @@ std::string hosts_page(const Json::Value& answer, const Terminal& terminal) {
                  {"KAFKA"},
                  {"JAVA"},
                  {"PROBLEM"}});
-    for (const auto& host : answer["hosts"]) {
-        table.add({{or_dash(host["name"].asString())},
-                   {or_dash(host["address"].asString())},
-                   {or_dash(host["rack"].asString())},
-                   {listed(host, "nodes")},
+    for (const auto& host : answer.hosts) {
+        table.add({{or_dash(host.name)},
+                   {or_dash(host.address)},
+                   {or_dash(host.rack)},
+                   {or_dash(join(host.nodes, ", "))},
                    {last_contact_of(host)},
-                   {or_dash(host["ballast"]["installed"].asString())},
-                   {listed(host, "kafka_versions")},
-                   {host["java_version"].asInt() == 0 ? "-" : host["java_version"].asString()},
-                   {remark_on(host), host.isMember("maintenance") ? Colour::yellow : Colour::red}});
+                   {or_dash(*host.ballast->installed)},
+                   {or_dash(join(host.kafka_versions, ", "))},
+                   {host.java_version == 0 ? "-" : std::to_string(host.java_version)},
+                   {remark_on(host), host.maintenance.is_set() ? Colour::yellow : Colour::red}});
     }
-    if (const int missing = answer["missing_hosts"].asInt(); missing > 0) {
+    if (const auto missing = *answer.missing_hosts; missing > 0) {
         return table.render(terminal) +
                terminal.suggested(fmt::format("\nThe nodes wait for {}. `ballast join-token "
                                               "create` prints the command to run there.\n",
                                               counted(missing, "more host")));
     }
     const char* const next =
-        answer["node_control"].asString() == "coordinator" ? ""
-        : answer["has_ca_key"].asBool()
+        answer.node_control == "coordinator" ? ""
+        : answer.has_ca_key
             ? "\nThe coordinator cannot add or remove nodes until every host with a node has "
               "joined. Run `ballast join-token create` for each, and the printed command on that "
               "host.\n"
@@ -84,11 +79,7 @@ std::string hosts_page(const Json::Value& answer, const Terminal& terminal) {
 
 int run_hosts_list(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto hosts = call_admin(choice, {.path = "/v1/hosts"});
-    if (!hosts) {
-        return report_error(terminal, hosts.error());
-    }
-    print(*hosts, read.output(), hosts_page, terminal);
-    return 0;
+    return print_or_report(hosts, read.output(), hosts_page, terminal);
 }
 
 int run_hosts_remove(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {

@@ -4,6 +4,7 @@
 #include "common/base/plural.hpp"
 #include "common/cluster/limits.hpp"
 #include "coordinator/cli/client/admin_call.hpp"
+#include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/output/errors.hpp"
@@ -20,31 +21,35 @@ namespace {
 constexpr std::int64_t kLongestTtlSeconds = 86400;
 constexpr std::int64_t kMostHosts = 1000;
 
-std::string join_command(const Json::Value& token) {
-    return fmt::format(
-        "sudo ballast join {} --token {}{}{}", token["url"].asString(), token["token"].asString(),
-        token.isMember("host") ? " --host-name " + token["host"].asString() : "",
-        token.isMember("address") ? " --address " + token["address"].asString() : "");
+std::string join_command(const api::JoinToken& token) {
+    return fmt::format("sudo ballast join {} --token {}{}{}", token.url, token.token,
+                       token.host.is_set() ? " --host-name " + *token.host : "",
+                       token.address.is_set() ? " --address " + *token.address : "");
+}
+
+// The token also becomes part of the command's result.
+Result<api::JoinToken> request_join_token(const ClusterChoice& choice,
+                                          const api::JoinTokenRequest& request,
+                                          Terminal& terminal) {
+    TRY(const auto made,
+        call_admin(choice,
+                   {.method = "POST", .path = "/v1/join-tokens", .body = api::write(request)}));
+    add_to_result(made, terminal);
+    return api::read<api::JoinToken>(made);
 }
 
 Result<int> run_join_token_create(const Reader& read, const ClusterChoice& choice,
                                   Terminal& terminal) {
-    Json::Value body;
-    body["ttl_seconds"] =
-        Json::Int64{std::chrono::duration_cast<std::chrono::seconds>(read.duration("ttl")).count()};
-    if (const auto replaced = read.text("replace")) {
-        body["replace"] = *replaced;
-    }
+    api::JoinTokenRequest body{.ttl_seconds = read.duration("ttl") / std::chrono::seconds{1},
+                               .replace = read.text("replace")};
     if (read.flag("reusable")) {
-        body["reusable"] = true;
+        body.reusable = true;
     }
-    TRY(const auto made,
-        call_admin(choice, {.method = "POST", .path = "/v1/join-tokens", .body = body}));
-    terminal.result() = made;
-    terminal.write(fmt::format(
-        "Run this command on {} host before {}. On a new host, add --user, --address "
-        "and --rack as needed:\n\n  {}\n",
-        read.flag("reusable") ? "each" : "one", made["expires"].asString(), join_command(made)));
+    TRY(const auto made, request_join_token(choice, body, terminal));
+    terminal.write(
+        fmt::format("Run this command on {} host before {}. On a new host, add --user, --address "
+                    "and --rack as needed:\n\n  {}\n",
+                    read.flag("reusable") ? "each" : "one", made.expires, join_command(made)));
     return kExitDone;
 }
 
@@ -127,17 +132,11 @@ Result<void> init_first_host(const Reader& read, const ClusterChoice& choice, Te
         return {};
     }
     return with_privileges([&]() -> Result<void> {
-        Json::Value body;
-        body["reusable"] = true;
         TRY(const auto token,
-            call_admin({.name = wanted.name},
-                       {.method = "POST", .path = "/v1/join-tokens", .body = body}));
-        for (const auto& key : token.getMemberNames()) {
-            terminal.result()[key] = token[key];
-        }
+            request_join_token({.name = wanted.name}, {.reusable = true}, terminal));
         terminal.write(
-            fmt::format("Run this command on each of them before {}:\n\n  {}{}{}\n",
-                        token["expires"].asString(), join_command(token),
+            fmt::format("Run this command on each of them before {}:\n\n  {}{}{}\n", token.expires,
+                        join_command(token),
                         options.user.empty() ? "" : " --create-user --user " + options.user,
                         options.rack.empty() ? "" : " --rack RACK"));
         return {};

@@ -24,7 +24,7 @@ namespace {
 
 struct MaintenanceClient {
     std::string host;
-    std::function<Result<Json::Value>(Json::Value body)> send;
+    std::function<Result<api::Maintenance>(api::MaintenanceRequest)> send;
     // If it is not empty, this replaces the coordinator's word that the host may be switched off.
     std::string ready = {};
     std::vector<std::string> other_clusters = {};  // The host has them too.
@@ -33,9 +33,10 @@ struct MaintenanceClient {
 
 Result<MaintenanceClient> host_client(const std::filesystem::path& home) {
     TRY(const auto site, enter_installed_host(home));
-    return MaintenanceClient{site.host, [ask = ask_as_host({home})](Json::Value body) {
-                                 return ask("/v1/host/maintenance", std::move(body));
-                             }};
+    return MaintenanceClient{
+        site.host, [ask = ask_as_host({home})](const auto& body) {
+            return api::read<api::Maintenance>(ask("/v1/host/maintenance", api::write(body)));
+        }};
 }
 
 // A joined host uses its own certificate for itself, so it needs no operator's credentials.
@@ -70,33 +71,32 @@ Result<MaintenanceClient> maintenance_client(const std::string& named,
     TRY(auto coordinator, coordinator_of(choice));
     auto ready = fmt::format("host {} may be switched off, as far as cluster {} is concerned",
                              named, coordinator.cluster);
-    return MaintenanceClient{named,
-                             [named, coordinator = std::move(coordinator)](Json::Value body) {
-                                 body["host"] = named;
-                                 return ask_coordinator(coordinator, {.method = "POST",
-                                                                      .target = "/v1/maintenance",
-                                                                      .body = to_json(body)});
-                             },
-                             std::move(ready)};
+    const auto send = [named, coordinator = std::move(coordinator)](api::MaintenanceRequest body) {
+        body.host = named;
+        return api::read<api::Maintenance>(ask_coordinator(
+            coordinator,
+            {.method = "POST", .target = "/v1/maintenance", .body = to_json(api::write(body))}));
+    };
+    return MaintenanceClient{named, send, std::move(ready)};
 }
+
+struct MaintenanceAnswer : api::Maintenance {
+    bool is_unreachable = false;
+};
 
 // The coordinator may be away for a while, for example because its own host is being patched.
-Result<Json::Value> ask_or_wait(const MaintenanceClient& client, const Json::Value& body) {
-    auto answer = client.send(body);
-    if (answer || (answer.error().kind != ErrorKind::unreachable &&
-                   answer.error().kind != ErrorKind::timed_out)) {
-        return answer;
+Result<MaintenanceAnswer> ask_or_wait(const MaintenanceClient& client,
+                                      const api::MaintenanceRequest& body) {
+    const auto answer = client.send(body);
+    if (answer) {
+        return MaintenanceAnswer{*answer};
     }
-    return json_object({{"operation", body.get("operation", "")},
-                        {"state", "waiting"},
-                        {"message", "the coordinator is not responding: " + answer.error().message},
-                        {"unreachable", true}});
-}
-
-Json::Value maintenance_request(const char* action) {
-    Json::Value body;
-    body["action"] = action;
-    return body;
+    const auto& error = answer.error();
+    if (error.kind != ErrorKind::unreachable && error.kind != ErrorKind::timed_out) {
+        return std::unexpected(error);
+    }
+    return MaintenanceAnswer{
+        {*body.operation, "waiting", "the coordinator is not responding: " + error.message}, true};
 }
 
 constexpr const char* kInterrupted = "INTERRUPTED";
@@ -108,11 +108,11 @@ Result<void> maintenance_interrupted() {
 }
 
 // Otherwise the nodes would stop later, when the script that asked has moved on.
-std::string withdraw_start(const MaintenanceClient& client, const Json::Value& answer) {
-    if (answer["operation"] == "" && !answer.isMember("unreachable")) {
+std::string withdraw_start(const MaintenanceClient& client, const MaintenanceAnswer& answer) {
+    if (answer.operation.empty() && !answer.is_unreachable) {
         return "nothing was stopped";
     }
-    return client.send(maintenance_request("end"))
+    return client.send({.action = "end"})
                ? "the maintenance is being undone"
                : fmt::format("run `ballast maintenance end {}` to undo what may have begun",
                              client.host);
@@ -125,35 +125,35 @@ Result<void> await_maintenance(const MaintenanceClient& client, const Reader& re
     const SystemClock clock;
     terminal.result()["host"] = client.host;
     terminal.result()["other_clusters"] = text_array(client.other_clusters);
-    auto body = maintenance_request(starts ? "start" : "end");
+    api::MaintenanceRequest body{.action = starts ? "start" : "end"};
     if (starts) {
-        body["allow_unavailable"] = read.flag("allow-unavailable");
-        body["reason"] = read.text("reason").value_or("");
+        body.allow_unavailable = read.flag("allow-unavailable");
+        body.reason = read.text("reason").value_or("");
     }
     InterruptWait interrupt;
     for (std::string shown;;) {
         TRY(const auto answer, ask_or_wait(client, body));
-        const auto message = answer["state"] == "ready" && !client.ready.empty()
+        const auto message = answer.state == "ready" && !client.ready.empty()
                                  ? client.ready
-                                 : printable(answer["message"].asString());
-        terminal.result()["operation"] = answer["operation"];
-        terminal.result()["state"] = answer["state"];
+                                 : printable(answer.message);
+        terminal.result()["operation"] = answer.operation;
+        terminal.result()["state"] = answer.state;
         terminal.result()["message"] = message;
-        if (answer["state"] == "failed") {
+        if (answer.state == "failed") {
             return fail(ErrorKind::io, message);
         }
-        if (starts && (answer["state"] == "starting" || answer["state"] == "ended")) {
+        if (starts && (answer.state == "starting" || answer.state == "ended")) {
             return fail(ErrorKind::io, "somebody has ended this maintenance meanwhile");
         }
         if (!message.empty() && std::exchange(shown, message) != message) {
             terminal.write(client.prefix + message + "\n");
         }
-        if (answer["state"] == (starts ? "ready" : "ended") ||
-            (read.flag("no-wait") && answer["state"] != "waiting")) {
+        if (answer.state == (starts ? "ready" : "ended") ||
+            (read.flag("no-wait") && answer.state != "waiting")) {
             return {};
         }
-        if (answer["operation"] != "") {
-            body["operation"] = answer["operation"];
+        if (!answer.operation.empty()) {
+            body.operation = answer.operation;
         }
         if (limit.count() > 0 && clock.steady() - began >= limit) {
             return fail(ErrorKind::timed_out,
@@ -194,8 +194,8 @@ std::vector<std::filesystem::path> request_ends(Homes homes) {
     for (const auto& home : homes) {
         // The wait for the end reports an error.
         (void)in_home(home, [&](const MaintenanceClient& client) -> Result<void> {
-            TRY(const auto answer, ask_or_wait(client, maintenance_request("end")));
-            if (answer["state"] == "waiting") {
+            TRY(const auto answer, ask_or_wait(client, {.action = "end"}));
+            if (answer.state == "waiting") {
                 left.push_back(home);
             }
             return {};
@@ -234,26 +234,23 @@ Result<void> end_in_clusters(Homes homes, const Reader& read, Terminal& terminal
     return outcome;
 }
 
-Result<void> check_still_ready(const MaintenanceClient& client, const Json::Value& operation) {
-    auto body = maintenance_request("start");
-    body["operation"] = operation;
-    TRY(const auto answer, client.send(body));
-    return answer["state"] == "ready"
-               ? Result<void>()
-               : fail(ErrorKind::io, "it can no longer spare the host: " +
-                                         printable(answer["message"].asString()));
+Result<void> check_still_ready(const MaintenanceClient& client, const std::string& operation) {
+    TRY(const auto answer, client.send({.action = "start", .operation = operation}));
+    return answer.state == "ready" ? Result<void>()
+                                   : fail(ErrorKind::io, "it can no longer spare the host: " +
+                                                             printable(answer.message));
 }
 
 // All hosts take their clusters in the same order, so that no two wait for each other.
 Result<void> start_in_clusters(Homes homes, const Reader& read, Terminal& terminal) {
     const auto began = SystemClock().steady();
-    std::vector<Json::Value> operations;
+    std::vector<std::string> operations;
     const auto reserve = [&]() -> Result<void> {
         for (const auto& home : homes) {
             TRY_VOID(in_home(home, [&](const MaintenanceClient& client) {
                 return await_maintenance(client, read, began, terminal);
             }));
-            operations.push_back(terminal.result()["operation"]);
+            operations.push_back(terminal.result()["operation"].asString());
         }
         // The last cluster may have taken hours.
         for (std::size_t i = 0; i + 1 < homes.size(); ++i) {

@@ -78,35 +78,38 @@ class ClusterUpdate {
     ClusterFolder folder_;
     bool allows_downgrade_;
     Terminal& terminal_;
-    Json::Value hosts_;  // the answer of GET /v1/hosts
+    api::HostList hosts_;  // It is empty unless the cluster runs on hosts.
     std::vector<NodeIdentity> nodes_;
     std::map<std::string, std::string> agent_versions_;  // before the update, by node
     std::string asked_at_;
     bool has_other_builds_ = false;  // A host that has not joined lacks the build that is here.
 
-    static bool has_outdated_service(const Json::Value& host) {
-        const auto& programs = host["ballast"];
-        return programs["running"].asString() != version() || programs["service_outdated"].asBool();
+    Result<api::HostList> read_hosts() const {
+        return api::read<api::HostList>(ask_cluster(folder_, {.target = "/v1/hosts"}));
+    }
+
+    static bool has_outdated_service(const api::HostEntry& host) {
+        const auto& programs = *host.ballast;
+        return *programs.running != version() || *programs.service_outdated;
     }
 
     // Hosts can have different builds of one version, so each program is compared on its own host.
-    bool is_outdated(const RunningCoordinator& running, const Json::Value& host) const {
-        const auto members = parse_cluster_nodes(hosts_["members"].asString());
-        const auto& programs = host["ballast"];
-        return members && host["address"] == members->coordinator &&
-               programs["installed"].asString() == version() &&
-               programs["coordinator_sha256"].asString() != running.sha256;
+    bool is_outdated(const RunningCoordinator& running, const api::HostEntry& host) const {
+        const auto members = parse_cluster_nodes(*hosts_.members);
+        const auto& programs = *host.ballast;
+        return members && host.address == members->coordinator &&
+               *programs.installed == version() && *programs.coordinator_sha256 != running.sha256;
     }
 
     // What has not restarted in time becomes an open step.
     void await_hosts(RunningCoordinator asked) {
         // A new coordinator has the hosts' earlier reports until they pull again.
         asked_at_ = to_rfc3339(SystemClock().wall());
-        const auto is_settled = [&](const Json::Value& host) {
-            const bool restarts = host["ballast"]["installed"].asString() == version() &&
+        const auto is_settled = [&](const api::HostEntry& host) {
+            const bool restarts = *host.ballast->installed == version() &&
                                   (has_outdated_service(host) || is_outdated(asked, host));
-            return host["problem"] != "" || !host["joined"].asBool() ||
-                   (!restarts && host["last_contact"].asString() > asked_at_);
+            return !host.problem.empty() || !host.joined ||
+                   (!restarts && *host.last_contact > asked_at_);
         };
         repeat_until(kServiceRestarts, [&] {
             const auto running = running_coordinator(folder_);
@@ -114,24 +117,22 @@ class ClusterUpdate {
                 return false;
             }
             asked = *running;
-            hosts_ = ask_cluster(folder_, {.target = "/v1/hosts"}).value_or(Json::Value());
-            return !hosts_.isNull() &&
-                   std::ranges::all_of(std::as_const(hosts_)["hosts"], is_settled);
+            const auto listed = read_hosts();
+            hosts_ = listed.value_or(api::HostList());
+            return listed && std::ranges::all_of(hosts_.hosts, is_settled);
         });
     }
 
     Result<void> update_hosts() {
         TRY(const auto before, running_coordinator(folder_));
-        Json::Value body;
-        body["version"] = std::string(version());
-        body["allow_downgrade"] = allows_downgrade_;
+        const auto body = api::write(api::UpdateRequest{std::string(version()), allows_downgrade_});
         TRY_VOID(ask_cluster(folder_,
                              {.method = "POST", .target = "/v1/update", .body = to_json(body)}));
         await_hosts(before);
-        TRY(hosts_, ask_cluster(folder_, {.target = "/v1/hosts"}));
+        TRY(hosts_, read_hosts());
         TRY(const auto running, running_coordinator(folder_));
         bool is_old = running.version != version();
-        for (const auto& host : std::as_const(hosts_)["hosts"]) {
+        for (const auto& host : hosts_.hosts) {
             note_host(host);
             is_old = is_old || is_outdated(running, host);
         }
@@ -142,18 +143,18 @@ class ClusterUpdate {
                 running.version == version() ? "another build of " : "", running.version));
             return {};
         }
-        TRY(const auto members, parse_cluster_nodes(hosts_["members"].asString()));
+        TRY(const auto members, parse_cluster_nodes(*hosts_.members));
         nodes_ = node_identities(members);
         return {};
     }
 
-    void note_host(const Json::Value& host) {
-        const auto name = printable(host["name"].asString());
-        const auto installed = printable(host["ballast"]["installed"].asString());
-        if (!host["joined"].asBool()) {
+    void note_host(const api::HostEntry& host) {
+        const auto name = printable(host.name);
+        const auto installed = printable(*host.ballast->installed);
+        if (!host.joined) {
             return;
         }
-        if (host["problem"] != "" && host["last_contact"].asString() < asked_at_) {
+        if (!host.problem.empty() && *host.last_contact < asked_at_) {
             open_steps.push_back(fmt::format(
                 "the host service of {} is not responding; start it, and repeat this command",
                 name));
@@ -169,14 +170,14 @@ class ClusterUpdate {
     }
 
     bool reports_programs(const std::string& address) const {
-        return std::ranges::any_of(hosts_["hosts"], [&](const Json::Value& host) {
-            return host["address"] == address && !host["ballast"]["installed"].asString().empty();
+        return std::ranges::any_of(hosts_.hosts, [&](const api::HostEntry& host) {
+            return host.address == address && !host.ballast->installed->empty();
         });
     }
 
     // If the hosts that have not joined have this build of the agent, they have its coordinator.
     void compare_unreported_coordinator() {
-        const auto members = parse_cluster_nodes(std::as_const(hosts_)["members"].asString());
+        const auto members = parse_cluster_nodes(*hosts_.members);
         const auto running = running_coordinator(folder_);
         if (members && running && !reports_programs(members->coordinator) &&
             running->sha256 != own_.look().coordinator_sha256) {
@@ -190,12 +191,11 @@ class ClusterUpdate {
     // A host that does not report its programs may have them where this one has. The path is empty
     // if the host has the package of another version.
     Result<coordinator::AgentProgram> agent_for(const NodeIdentity& node) {
-        for (const auto& host : std::as_const(hosts_)["hosts"]) {
-            const auto& programs = host["ballast"];
-            if (host["address"] == node.address && !programs["installed"].asString().empty()) {
-                return programs["installed"].asString() == version()
-                           ? coordinator::AgentProgram{programs["agent"].asString(),
-                                                       programs["agent_sha256"].asString()}
+        for (const auto& host : hosts_.hosts) {
+            const auto& programs = *host.ballast;
+            if (host.address == node.address && !programs.installed->empty()) {
+                return *programs.installed == version()
+                           ? coordinator::AgentProgram{*programs.agent, *programs.agent_sha256}
                            : coordinator::AgentProgram{};
             }
         }
@@ -276,7 +276,7 @@ class ClusterUpdate {
     }
 
     void note_unchanged(const NodeIdentity& node, const std::string& why) {
-        if (agent_versions_[node.name] == version() && !hosts_.isNull() &&
+        if (agent_versions_[node.name] == version() && !hosts_.hosts.empty() &&
             !reports_programs(node.address)) {
             has_other_builds_ = true;
             later_steps.push_back(
@@ -291,15 +291,14 @@ class ClusterUpdate {
     }
 
     void find_later_steps() {
-        if (std::as_const(hosts_)["has_ca_key"] == false) {
+        if (!hosts_.hosts.empty() && !hosts_.has_ca_key) {
             later_steps.emplace_back(
                 "the coordinator lacks the CA key, which joining hosts and changing users need; "
                 "run `ballast secrets import` where you created the host bundles");
         }
-        const auto health = ask_cluster(folder_, {.target = "/v1/health"}).value_or(Json::Value());
-        if (std::ranges::any_of(health["findings"], [](const Json::Value& finding) {
-                return finding["code"] == "NODE_CONFIG_DIFFERS";
-            })) {
+        const auto health = api::read<api::Health>(ask_cluster(folder_, {.target = "/v1/health"}));
+        if (health &&
+            std::ranges::count(health->findings, "NODE_CONFIG_DIFFERS", &api::Finding::code) > 0) {
             later_steps.emplace_back(
                 "some nodes run another configuration; read `ballast diff`, and run `ballast "
                 "apply`");

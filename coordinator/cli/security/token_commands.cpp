@@ -19,18 +19,16 @@ namespace ballast::cli {
 namespace {
 
 Result<int> run_token_create(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    Json::Value request;
-    request["name"] = read.argument();
-    request["role"] = read.text("role").value_or("");
+    api::TokenRequest request{.name = read.argument(), .role = read.text("role").value_or("")};
     if (read.flag("read-records")) {
-        request["read_records"] = true;
+        request.read_records = true;
     }
     TRY(const auto created,
-        call_admin(choice, {.method = "POST", .path = "/v1/tokens", .body = request}));
+        call_admin(choice, {.method = "POST", .path = "/v1/tokens", .body = api::write(request)}));
     add_to_result(created, terminal);
     terminal.write_error(
         fmt::format("created the token {} with the role {}; its secret is shown only once\n",
-                    read.argument(), request["role"].asString()));
+                    read.argument(), request.role));
     // With JSON or YAML, write() goes to standard error, which often ends up in a log.
     if (!terminal.collects_result()) {
         terminal.write(printable(created["token"].asString()) + "\n");
@@ -38,18 +36,18 @@ Result<int> run_token_create(const Reader& read, const ClusterChoice& choice, Te
     return kExitDone;
 }
 
-std::string token_page(const Json::Value& answer, const Terminal& terminal) {
-    if (answer["tokens"].empty()) {
+std::string token_page(const api::NamedTokens& answer, const Terminal& terminal) {
+    if (answer.tokens.empty()) {
         return "there are no named tokens; create one with `ballast token create NAME --role "
                "operator`\n";
     }
     Table table({{"NAME"}, {"ROLE"}, {"CREATED"}, {"CREATED BY"}, {"READS RECORDS"}});
-    for (const auto& token : answer["tokens"]) {
-        table.add({{token["name"].asString()},
-                   {token["role"].asString()},
-                   {token["created"].asString()},
-                   {token["created_by"].asString()},
-                   {token["read_records"].asBool() ? "yes" : "no"}});
+    for (const auto& token : answer.tokens) {
+        table.add({{token.name},
+                   {token.role},
+                   {token.created},
+                   {token.created_by},
+                   {*token.read_records ? "yes" : "no"}});
     }
     return table.render(terminal);
 }

@@ -28,16 +28,14 @@ namespace ballast::cli {
 namespace {
 
 // The change is made either way, so its text is printed first.
-Result<int> report_user_change(const Json::Value& answer, bool revokes, Terminal& terminal) {
-    terminal.write(answer["message"].asString() + "\n");
+Result<int> report_user_change(const Json::Value& changed, bool revokes, Terminal& terminal) {
+    TRY(const auto answer, api::read<api::UserChange>(changed));
+    terminal.write(answer.message + "\n");
     if (!revokes) {
         return kExitDone;
     }
-    std::vector<std::string> left;
-    for (const auto& line : answer["not_enforced"]) {
-        left.push_back(line.asString());
-    }
-    if (!answer.isMember("not_enforced")) {
+    auto left = *answer.not_enforced;
+    if (!answer.not_enforced.is_set()) {
         left.emplace_back(
             "this coordinator is too old to revoke certificates and to close connections; see "
             "`ballast update`");
@@ -51,21 +49,17 @@ Result<int> report_user_change(const Json::Value& answer, bool revokes, Terminal
                 "REVOCATION_NOT_ENFORCED");
 }
 
-// `verb` is the result's member: created or rotated. `members` has the request's member for each
-// flag, which is sent only if it is given.
-Result<int> issue_user_credentials(const char* path, const char* verb,
-                                   const std::map<std::string, std::string>& members,
+// A member is sent only if its flag is given, because an older coordinator may not know it.
+api::Maybe<bool> true_if_given(const Reader& read, const char* option) {
+    return read.flag(option) ? api::Maybe(true) : std::nullopt;
+}
+
+// `verb` is the result's member: created or rotated.
+Result<int> issue_user_credentials(const char* path, const char* verb, const Json::Value& body,
                                    const Reader& read, const ClusterChoice& choice,
                                    Terminal& terminal) {
     TRY(const auto folder, find_cluster(choice.name, choice.dir));
     const std::string& name = read.argument();
-    Json::Value body;
-    body["name"] = name;
-    for (const auto& [option, member] : members) {
-        if (read.flag(option.c_str())) {
-            body[member] = true;
-        }
-    }
     TRY(const auto answer, call_admin(choice, {.method = "POST", .path = path, .body = body}));
     print_each_warning(terminal, answer["warnings"]);
     const auto& files = answer["files"];
@@ -117,16 +111,14 @@ void print_user_warnings(const Json::Value& warnings, Terminal& terminal) {
     }
 }
 
-std::string users_page(const Json::Value& answer, const Terminal& terminal) {
-    if (answer["users"].empty()) {
+std::string users_page(const api::UserList& answer, const Terminal& terminal) {
+    if (answer.users.empty()) {
         return "there are no users; create one with `ballast user create NAME`\n";
     }
     Table table({{"USER"}, {"CERTIFICATE EXPIRES"}, {"PASSWORD"}});
-    for (const auto& user : answer["users"]) {
-        const auto ends = user["certificate_ends"].asString();
-        table.add({{user["name"].asString()},
-                   {ends.empty() ? "-" : ends},
-                   {user["has_password"].asBool() ? "yes" : "-"}});
+    for (const auto& user : answer.users) {
+        table.add(
+            {{user.name}, {or_dash(user.certificate_ends)}, {user.has_password ? "yes" : "-"}});
     }
     return table.render(terminal);
 }
@@ -136,21 +128,23 @@ Result<int> run_user_list(const Reader& read, const ClusterChoice& choice, Termi
     TRY(auto answer, read_about_users(choice, folder, {.path = "/v1/users"}, list_users));
     Json::Value warnings;
     answer.removeMember("warnings", &warnings);
-    print(answer, read.output(), users_page, terminal);
+    const int code = print_or_report(answer, read.output(), users_page, terminal);
     print_user_warnings(warnings, terminal);
-    return kExitDone;
+    return code;
 }
 
 Result<int> run_user_create(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    return issue_user_credentials("/v1/users", "created",
-                                  {{"allow-less-security", "accept_less_security"}}, read, choice,
+    const api::UserRequest request{read.argument(), true_if_given(read, "allow-less-security")};
+    return issue_user_credentials("/v1/users", "created", api::write(request), read, choice,
                                   terminal);
 }
 
 Result<int> run_user_rotate(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    return issue_user_credentials("/v1/users/rotate", "rotated",
-                                  {{"revoke", "revoke"}, {"certificate-only", "certificate_only"}},
-                                  read, choice, terminal);
+    const api::UserRotation request{.name = read.argument(),
+                                    .revoke = true_if_given(read, "revoke"),
+                                    .certificate_only = true_if_given(read, "certificate-only")};
+    return issue_user_credentials("/v1/users/rotate", "rotated", api::write(request), read, choice,
+                                  terminal);
 }
 
 Result<int> run_user_delete(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {

@@ -56,6 +56,10 @@ std::string number_cell(const Json::Value& number) {
     return number.isIntegral() ? std::to_string(number.asInt64()) : "-";
 }
 
+std::string number_or(const api::Maybe<std::int64_t>& number, const char* absent) {
+    return number.is_set() ? std::to_string(*number) : absent;
+}
+
 void print_each_warning(Terminal& terminal, const Json::Value& warnings) {
     for (const auto& warning : warnings) {
         print_warning(terminal, printable(warning.asString()));

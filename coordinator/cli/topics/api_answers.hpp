@@ -10,6 +10,7 @@
 #include "coordinator/cli/frame/argument_reader.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/terminal.hpp"
+#include "coordinator/contract/message.hpp"
 
 namespace ballast::cli {
 
@@ -27,6 +28,7 @@ Json::Value pick_from_each(const Json::Value& array, std::initializer_list<const
 
 // "-" for null.
 std::string number_cell(const Json::Value& number);
+std::string number_or(const api::Maybe<std::int64_t>& number, const char* absent = "-");
 
 void print_each_warning(Terminal& terminal, const Json::Value& warnings);
 

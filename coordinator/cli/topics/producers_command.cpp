@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "common/base/json.hpp"
 #include "common/base/units.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
@@ -11,24 +12,21 @@
 namespace ballast::cli {
 namespace {
 
-std::string producer_count_table(const Json::Value& partitions, const Terminal& terminal) {
+std::string producer_count_table(const api::TopicProducers& topic, const Terminal& terminal) {
     Table table({{.title = "PARTITION", .right = true},
                  {.title = "LEADER", .right = true},
                  {.title = "PRODUCER-IDS", .right = true},
                  {.title = "OPEN-TRANSACTIONS", .right = true}});
-    for (const auto& partition : partitions) {
-        const auto count = [&](const char* member) {
-            return Cell{partition[member].isNull() ? "unknown" : number_cell(partition[member])};
-        };
-        table.add({{number_cell(partition["partition"])},
-                   {number_cell(partition["leader"])},
-                   count("producer_ids"),
-                   count("open_transactions")});
+    for (const auto& partition : topic.partitions) {
+        table.add({{std::to_string(partition.partition)},
+                   {number_or(partition.leader)},
+                   {number_or(partition.producer_ids, "unknown")},
+                   {number_or(partition.open_transactions, "unknown")}});
     }
     return table.render(terminal);
 }
 
-std::string open_transaction_table(const Json::Value& topic, const Terminal& terminal) {
+std::string open_transaction_table(const api::TopicProducers& topic, const Terminal& terminal) {
     Table table({{.title = "PARTITION", .right = true},
                  {.title = "PRODUCER-ID", .right = true},
                  {.title = "START-OFFSET", .right = true},
@@ -37,25 +35,24 @@ std::string open_transaction_table(const Json::Value& topic, const Terminal& ter
                  {.title = "NOTE"}});
     bool has_open = false;
     bool has_late = false;
-    for (const auto& partition : topic["partitions"]) {
-        for (const auto& open : partition["transactions"]) {
-            const auto& age = open["age_seconds"];
-            const auto id = open["transactional_id"].asString();
+    for (const auto& partition : topic.partitions) {
+        for (const auto& open : partition.transactions) {
+            const auto& age = open.age_seconds;
+            const auto& id = open.transactional_id;
             has_open = true;
-            has_late = has_late || open["late"].asBool();
-            table.add({{number_cell(partition["partition"])},
-                       {number_cell(open["producer_id"])},
-                       {number_cell(open["start_offset"])},
-                       {age.isNull() ? "-" : format_duration(std::chrono::seconds{age.asInt64()})},
+            has_late = has_late || open.late;
+            table.add({{std::to_string(partition.partition)},
+                       {std::to_string(open.producer_id)},
+                       {std::to_string(open.start_offset)},
+                       {age.is_set() ? format_duration(std::chrono::seconds{*age}) : "-"},
                        {id.empty() ? "-" : id},
-                       {open["late"].asBool() ? "late" : "", Colour::yellow}});
+                       {open.late ? "late" : "", Colour::yellow}});
         }
     }
     if (!has_open) {
         return "";
     }
-    return "\n" + table.render(terminal) +
-           (has_late ? late_transaction_advice(topic["topic"].asString()) : "");
+    return "\n" + table.render(terminal) + (has_late ? late_transaction_advice(topic.topic) : "");
 }
 
 int run_topic_producers(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
@@ -63,13 +60,17 @@ int run_topic_producers(const Reader& read, const ClusterChoice& choice, Termina
     if (const auto partition = read.integer("partition")) {
         call.query["partition"] = std::to_string(*partition);
     }
-    const auto topic = call_all_pages(choice, call, {"partitions"});
+    const auto answer = call_all_pages(choice, call, {"partitions"});
+    const auto topic = api::read<api::TopicProducers>(answer);
     if (!topic) {
         return report_error(terminal, topic.error());
     }
-    terminal.write(render_producers(*topic, read.output(), terminal));
-    print_each_warning(terminal, (*topic)["warnings"]);
-    return (*topic)["warnings"].empty() ? kExitDone : kExitUnreachable;
+    terminal.write(read.output() == OutputFormat::table
+                       ? producers_page(*topic, terminal)
+                       : structured_text(pick_members(*answer, {"topic", "partitions", "warnings"}),
+                                         read.output()));
+    print_each_warning(terminal, text_array(topic->warnings));
+    return topic->warnings.empty() ? kExitDone : kExitUnreachable;
 }
 
 }  // namespace
@@ -82,13 +83,8 @@ std::string late_transaction_advice(const std::string& topic) {
         topic);
 }
 
-std::string render_producers(const Json::Value& topic, OutputFormat format,
-                             const Terminal& terminal) {
-    if (format != OutputFormat::table) {
-        return structured_text(pick_members(topic, {"topic", "partitions", "warnings"}), format);
-    }
-    return producer_count_table(topic["partitions"], terminal) +
-           open_transaction_table(topic, terminal);
+std::string producers_page(const api::TopicProducers& topic, const Terminal& terminal) {
+    return producer_count_table(topic, terminal) + open_transaction_table(topic, terminal);
 }
 
 CommandSpec topic_producers_spec() {

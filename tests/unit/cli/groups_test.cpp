@@ -1,5 +1,6 @@
 #include <gmock/gmock.h>
 
+#include "common/base/json.hpp"
 #include "coordinator/admin/groups/end_offsets.hpp"
 #include "coordinator/admin/groups/group_changes.hpp"
 #include "coordinator/admin/groups/group_json.hpp"
@@ -103,11 +104,16 @@ TEST(Offsets, AreAskedOfEachLeaderOnce) {
     EXPECT_THAT(ends, SizeIs(3)) << "the topic was deleted";
 }
 
+Json::Value group_json(const Group& group, const GroupPartitionPage& page) {
+    return api::write(group_message(group, page));
+}
+
 TEST(GroupOutput, HasARowForEachPartitionAndEachIdleMember) {
     test::FakeTerminal fake;
     EXPECT_EQ(
         render_group(group_json(with_ends(ends(fail(ErrorKind::unreachable, "no leader"))), {}),
-                     true, OutputFormat::table, fake.make()),
+                     true, OutputFormat::table, fake.make())
+            .value(),
         "billing: Stable, 2 members, lag unknown, coordinator kafka-1, assignor range\n"
         "TOPIC   PARTITION  CURRENT-OFFSET  LOG-END-OFFSET      LAG  CONSUMER-ID  "
         "GROUP-INSTANCE-ID  HOST      CLIENT-ID  NOTE\n"
@@ -124,11 +130,13 @@ TEST(GroupOutput, HasARowForEachPartitionAndEachIdleMember) {
 TEST(GroupOutput, ShowsOnlyPartitionsThatLagMore) {
     test::FakeTerminal fake;
     const auto shown = render_group(group_json(with_ends(ends()), {.lag_above = 5}), false,
-                                    OutputFormat::json, fake.make());
+                                    OutputFormat::json, fake.make())
+                           .value();
     EXPECT_THAT(shown, HasSubstr("\"lag\": 10"));
     EXPECT_THAT(shown, ::testing::Not(HasSubstr("\"lag\": 5")));
     EXPECT_THAT(
-        render_group(group_json(with_ends(ends(30)), {}), true, OutputFormat::table, fake.make()),
+        render_group(group_json(with_ends(ends(30)), {}), true, OutputFormat::table, fake.make())
+            .value(),
         HasSubstr("committed offset is past the log end"));
 }
 
@@ -136,17 +144,17 @@ TEST(GroupOutput, ListsOneRowAGroup) {
     test::FakeTerminal fake;
     Json::Value old;
     old["groups"].append(
-        group_summary_json({.name = "old", .state = "Empty", .coordinator = "kafka-0"}));
+        api::write(group_entry({.name = "old", .state = "Empty", .coordinator = "kafka-0"})));
     Json::Value groups;
-    groups["groups"].append(group_summary_json(with_ends(ends())));
+    groups["groups"].append(api::write(group_entry(with_ends(ends()))));
     groups["groups"].append(old["groups"][0]);
     groups["groups"][0]["stalled"] = true;
     groups["groups"][0]["stalled_seconds"] = 360;
-    EXPECT_EQ(render_groups(groups, OutputFormat::table, fake.make()),
+    EXPECT_EQ(render_groups(groups, OutputFormat::table, fake.make()).value(),
               "NAME     STATE   PROTOCOL  MEMBERS  LAG  COORDINATOR  TYPE     STALLED\n"
               "billing  Stable  consumer        2  15+  kafka-1      classic  6m0s\n"
               "old      Empty   -               0    -  kafka-0      classic  -\n");
-    EXPECT_EQ(render_groups(old, OutputFormat::yaml, fake.make()),
+    EXPECT_EQ(render_groups(old, OutputFormat::yaml, fake.make()).value(),
               "complete: true\ngroups:\n  - coordinator: kafka-0\n    lag: null\n"
               "    lag_known: true\n    members: 0\n    name: old\n    protocol_type: \"\"\n"
               "    rebalance_reason: null\n    stalled: null\n    stalled_seconds: null\n"

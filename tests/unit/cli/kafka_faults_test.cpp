@@ -172,7 +172,7 @@ TEST_F(KafkaFaults, AFailedCoordinatorMakesTheListIncomplete) {
     EXPECT_THAT(groups.describe("billing").error().message,
                 HasSubstr("stored in __consumer_offsets-0, whose leader kafka-0"));
     const auto list = test::call_with_fakes(group_routes(), {&agent_}, "listGroups", "").value();
-    EXPECT_THAT(render_groups(list.body, OutputFormat::json, fake_.make()),
+    EXPECT_THAT(render_groups(list.body, OutputFormat::json, fake_.make()).value(),
                 HasSubstr("\"complete\": false"));
 }
 
@@ -185,7 +185,7 @@ TEST_F(KafkaFaults, ALateTransactionIsANoteAndNoWarning) {
     const auto group = billing();
     EXPECT_EQ(group["partitions"][0]["late_transaction"]["producer_id"].asInt(), 4242);
     EXPECT_TRUE(group["warnings"].empty());
-    EXPECT_THAT(render_group(group, true, OutputFormat::table, fake_.make()),
+    EXPECT_THAT(render_group(group, true, OutputFormat::table, fake_.make()).value(),
                 AllOf(HasSubstr("holds read_committed consumers at offset 10"),
                       HasSubstr("find-hanging --topic orders")));
 }
@@ -217,7 +217,7 @@ TEST_F(KafkaFaults, ProducersAreCountedAndTransactionsListed) {
     const auto topic = orders();
     EXPECT_EQ(topic["partitions"][0]["producer_ids"].asInt(), 2);
     EXPECT_EQ(topic["partitions"][0]["open_transactions"].asInt(), 1);
-    EXPECT_THAT(render_producers(topic, OutputFormat::table, fake_.make()),
+    EXPECT_THAT(producers_page(api::read<api::TopicProducers>(topic).value(), fake_.make()),
                 ::testing::ContainsRegex("4242 +10 +1h0m +- +late"));
     stable_ = 311;
     EXPECT_EQ(orders()["partitions"][0]["open_transactions"].asInt(), 0) << "it ended meanwhile";
