@@ -15,7 +15,6 @@
 
 #include "common/base/clock.hpp"
 #include "common/base/json.hpp"
-#include "common/base/json_null.hpp"
 #include "common/base/json_range.hpp"
 
 namespace ballast::agent_api {
@@ -42,7 +41,6 @@ class MemberWriter {
     }
     void required(const char* name, auto& value) { (*this)(name, value); }
     void within(const char* name, int value, int /*least*/, int /*most*/) { out_[name] = value; }
-    void note_null(const char* /*name*/, bool /*is_null*/) {}
     void with_millis(const char* name, WallTime time) { out_[name] = to_rfc3339(time, true); }
     void as_hex(const char* name, std::uint64_t value) { out_[name] = fmt::format("{:#x}", value); }
 
@@ -124,7 +122,6 @@ class MemberReader {
                            fmt::format("/{}: must be an integer from {} to {}", name, least, most));
         }
     }
-    void note_null(const char* name, bool& is_null) const { is_null = is_null_member(json_, name); }
     void with_millis(const char* name, WallTime& time) { (*this)(name, time); }
     // "0x5000000a2": JSON's numbers hold 53 bits.
     void as_hex(const char* name, std::uint64_t& value) {
