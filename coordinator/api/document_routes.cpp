@@ -45,7 +45,9 @@ constexpr std::size_t kLargestFile = std::size_t{4} << 20U;
 template <class Message>
 Result<Message> read_file_body(const Request& request) {
     TRY(const auto root, parse_json(request.body, {.bytes = kLargestFile}));
-    TRY_VOID(read_against(root));
+    if (root.isObject()) {
+        TRY_VOID(read_against(root));
+    }
     return api::read_request<Message>(root);
 }
 

@@ -36,6 +36,17 @@ api::Names change_row(const api::DiffChange& change) {
                                          : found->second};
 }
 
+// The message of a setting's effect begins with its change.
+guard::Effects with_units(guard::Effects effects, const api::Diff& diff) {
+    for (auto& effect : effects) {
+        const auto change = std::ranges::find(diff.changes, effect.key, &api::DiffChange::key);
+        if (effect.risk() == Risk::loss && change != diff.changes.end()) {
+            effect.message.replace(0, change->what.size(), change_in_words(*change));
+        }
+    }
+    return effects;
+}
+
 void add_lines(api::Names& lines, std::string_view label, const api::Names& more) {
     for (const auto& line : more) {
         lines.push_back(fmt::format("{}{}", label, line));
@@ -101,7 +112,7 @@ Preview diff_preview(const api::Diff& diff, const guard::Effects& effects) {
                 join(*change.cuts_off, ", ")));
         }
     }
-    add_effects(preview, effects);
+    add_effects(preview, with_units(effects, diff));
     add_declarations(preview, *diff.declarations);
     return preview;
 }

@@ -56,6 +56,7 @@ std::optional<Scaling> find_scaling(const Document& present, const Document& wan
                    .replicas = replicas,
                    .difference = std::move(difference),
                    .leaving = nodes_only_in(present, with_replicas(present, role, replicas), role),
+                   .joining = nodes_only_in(wanted, present, role),
                    .leaves_combined_mode = splits};
 }
 
@@ -106,7 +107,7 @@ api::Names restarted_nodes(const DocumentChange& change, const std::vector<Docum
 }
 
 void add_scaling_notes(const ChangePlan& plan, const ClusterView& view, api::Names& notes) {
-    const auto& [role, count, difference, leaving, splits] = *plan.scaling;
+    const auto& [role, count, difference, leaving, joining, splits] = *plan.scaling;
     notes.push_back(fmt::format(
         "this {} `ballast scale {} {}`{}", plan.configures() ? "includes" : "is the same as",
         kRoleSections[role], count,
@@ -220,6 +221,13 @@ api::Diff diff_of(const ChangePlan& plan, const ClusterView& view, const Operati
     if (plan.scales) {
         diff.changes.push_back(change_message(plan.scaling->difference, plan.wanted));
         add_scaling_notes(plan, view, diff.notes.edit());
+        // New nodes start with the present settings.
+        if (auto& restarted = diff.restarted_nodes.edit();
+            std::ranges::any_of(nodes_of(view, plan.scaling->role), [&](const NodeView* node) {
+                return std::ranges::count(restarted, node->name) > 0;
+            })) {
+            std::ranges::copy(plan.scaling->joining, std::back_inserter(restarted));
+        }
     }
     for (const auto& difference : change.differences) {
         diff.changes.push_back(change_message(difference, plan.wanted));

@@ -26,6 +26,7 @@ struct Scaling {
     int replicas = 0;
     DocumentChange::Difference difference = {};
     std::vector<std::string> leaving = {};
+    std::vector<std::string> joining = {};
     bool leaves_combined_mode = false;
 };
 

@@ -13,7 +13,6 @@
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
-#include "coordinator/preview/plan_previews.hpp"
 #include "coordinator/reconcile/recovery_plan.hpp"
 
 namespace ballast::cli {
@@ -101,9 +100,6 @@ Result<int> run_quorum_recover(const Reader& read, const ClusterChoice& choice,
     const auto code = *plan.refusal->code;
     if (code == "NOT_CONFIRMED" || (code == coordinator::kLostNotNamed && is_dry_run)) {
         plan.refusal = std::nullopt;
-        if (!plan.preview->effects.is_set()) {  // A coordinator of 0.5.0 does not list the loss.
-            plan.preview = staged_preview(plan);
-        }
         std::erase_if(plan.preview.edit().refusals,
                       [&](const Objection& one) { return one.code == code; });
         plan.preview.edit().warnings.emplace_back(

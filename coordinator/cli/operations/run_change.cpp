@@ -64,7 +64,8 @@ Result<void> confirm_effects(const guard::Effects& effects, const guard::Consent
                              std::string_view word, Terminal& terminal) {
     const auto open = guard::unconfirmed(effects, given);
     const auto lines = to_vector(open, [](const guard::Effect& effect) {
-        return effect.message.ends_with('.')
+        // An effect that names no object or setting is a complete sentence.
+        return effect.risk() == Risk::irreversible || (effect.object.empty() && effect.key.empty())
                    ? printable(effect.message)
                    : fmt::format("This change {}: {}.", row_of(effect.risk()).harm,
                                  printable(effect.description()));

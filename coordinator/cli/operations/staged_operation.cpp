@@ -10,6 +10,7 @@
 #include "coordinator/cli/output/preview_page.hpp"
 #include "coordinator/host/client/interrupt_wait.hpp"
 #include "coordinator/operations/kinds.hpp"
+#include "coordinator/preview/plan_previews.hpp"
 #include "coordinator/preview/preview.hpp"
 
 namespace ballast::cli {
@@ -23,6 +24,11 @@ Result<api::StagedPlan> plan_staged(const Json::Value& request, const ClusterCho
     };
     if (!is_settled()) {
         repeat_until(kLearns, is_settled);
+    }
+    // A coordinator of 0.5.0 lists no effects, and a cluster must be repairable before its update.
+    if (plan && !plan->preview->effects.is_set()) {
+        plan->preview = staged_preview(*plan);
+        add_effects(plan->preview.edit(), guard::irreversible_effects(*plan->irreversible));
     }
     return plan;
 }

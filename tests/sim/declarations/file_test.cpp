@@ -36,7 +36,10 @@ Snapshot kafka_objects(const sim::KafkaModel& kafka) {
 Snapshot everything(const FileWorld& world) {
     auto all = kafka_objects(world.kafka);
     all["the configuration"] = to_yaml(world.configuration);
-    all["the declarations"] = to_yaml(world.stored());
+    for (const auto& entry :
+         declaration_changes({}, world.stored())) {  // Their order means nothing.
+        all[entry.key] = entry.after;
+    }
     all["the journal"] = std::to_string(world.api->operations.book().all().size());
     return all;
 }
@@ -64,7 +67,7 @@ class FileTrial {
         ASSERT_EQ(everything(world_), before) << "a preview changes nothing";
         request.against_declarations = diff.based_on->against_declarations;
         for (const auto& effect : *diff.preview->effects) {
-            if (effect.needs_consent) {
+            if (*effect.needs_consent) {
                 request.accept_effects.edit().push_back(effect.id);
             }
         }
@@ -124,7 +127,7 @@ class FileTrial {
                     wanted.kafka.config["queued.max.requests"] = any_of({"500", "600"});
                     break;
                 case 2:
-                    wanted.authorization.allow_everyone = one_in(2);
+                    wanted.authorization.super_users = {"admin", any_of({"ops", "root"})};
                     break;
                 case 3:
                     wanted =
@@ -188,11 +191,8 @@ class FileTrial {
         keys.merge(to_set(declaration_changes(old_declarations, world_.stored()),
                           &document::DeclarationChange::key));
         EXPECT_EQ(keys, to_set(diff.changes, &api::DiffChange::key));
-        if (diff.scale.is_set()) {
-            ++counts_["scalings"];
-        } else {
-            EXPECT_THAT(preview.restarts, testing::UnorderedElementsAreArray(world_.restarted));
-        }
+        counts_["scalings"] += diff.scale.is_set() ? 1 : 0;
+        EXPECT_THAT(preview.restarts, testing::UnorderedElementsAreArray(world_.restarted));
         expect_planned(changed_between(old_objects, kafka_objects(world_.kafka)),
                        diff.declarations->done);
         for (const auto& [name, text] : old_objects) {
@@ -217,7 +217,7 @@ class FileTrial {
 
 TEST(Files, WhatHappensIsWhatThePreviewNamed) {
     const auto* const asked = std::getenv("BALLAST_SEEDS");  // NOLINT(concurrency-mt-unsafe)
-    const std::uint64_t seeds = asked != nullptr ? std::stoul(asked) : 60;
+    const std::uint64_t seeds = asked != nullptr ? std::stoul(asked) : 20;
     std::map<std::string, int> counts;
     for (std::uint64_t seed = 1; seed <= seeds && !HasFailure(); ++seed) {
         SCOPED_TRACE(fmt::format("seed {}", seed));

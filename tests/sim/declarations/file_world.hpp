@@ -2,6 +2,10 @@
 // declarations, and an operation has its whole effect at once.
 #pragma once
 
+#include <gtest/gtest.h>
+
+#include <boost/asio/detached.hpp>
+
 #include "common/document/members.hpp"
 #include "common/document/security_mode.hpp"
 #include "coordinator/operations/journal/operation_json.hpp"
@@ -68,7 +72,8 @@ class FileWorld {
     void finish() {
         tend_files();
         restarted.clear();
-        for (const auto& kept : api->operations.book().all()) {
+        const auto journal = api->operations.book().all();
+        for (const auto& kept : journal) {
             carry_out(read_operation(to_json(to_json_value(kept))).value());
         }
         start_coordinator();
@@ -83,10 +88,19 @@ class FileWorld {
         api->document = configuration;
         api->parts.nodes = &platform_;
         api->parts.administer = [this](AdminWork work) { return administer(std::move(work)); };
+        api->parts.disk_use = [this] { return empty_disks(); };
         platform_.instances = {};
         for (const auto& node : api->view().nodes) {
             platform_.instances.running.insert(node.name);
         }
+    }
+
+    boost::asio::awaitable<std::map<std::int32_t, DiskUse>> empty_disks() const {
+        std::map<std::int32_t, DiskUse> disks;
+        for (const auto& broker : api->view().kafka.brokers) {
+            disks[broker.id] = {};
+        }
+        co_return disks;
     }
 
     boost::asio::awaitable<Result<void>> administer(AdminWork work) {
@@ -101,15 +115,28 @@ class FileWorld {
         co_return Result<void>();
     }
 
+    // The stage for the settings is a request of its own, with the consents from the journal.
+    void carry_out_stage(const std::string& name, const Operation& operation) {
+        const auto& goal = operation.staged->goal;
+        if (name == "add" || name == "remove") {
+            configuration = with_replicas(configuration, goal.role, goal.replicas);
+        } else if (name == "configure") {
+            const auto wanted = document::read_accepted(operation.rest.configuration, "").value();
+            const auto& accepted = operation.rest.accepted;
+            api::ApplyRequest request{.document = to_yaml(with_members_of(configuration, wanted))};
+            request.accept_effects = api::Names(accepted.begin(), accepted.end());
+            start_coordinator();
+            const auto response = api->order("/v1/operations", to_json(api::write(request)));
+            ASSERT_EQ(response.status, 201) << response.body;
+            carry_out(api->operations.book().all().back());
+        }
+    }
+
     void carry_out(const Operation& operation) {
         const auto& work = operation.work.document;
         if (operation.staged) {
-            const auto& goal = operation.staged->goal;
-            configuration = with_replicas(configuration, goal.role, goal.replicas);
-            if (goal.configures) {
-                configuration = with_members_of(
-                    configuration,
-                    document::read_accepted(operation.rest.configuration, "").value());
+            for (const auto& stage : operation.staged->stages) {
+                carry_out_stage(stage.name, operation);
             }
             return;
         }

@@ -170,7 +170,8 @@ Result<DeclarationReport> KafkaModel::pass(const PassOptions& options) {
 
 Result<guard::Effects> KafkaModel::command(ChangeSet changes, bool accepts_loss,
                                            bool allows_less_security) {
-    const guard::Consent consent{.loss = accepts_loss, .less_security = allows_less_security};
+    const guard::Consent consent{
+        .loss = accepts_loss, .less_security = allows_less_security, .irreversible = accepts_loss};
     for (auto& change : changes.acls) {
         if (!changes.is_import) {
             change.source = guard::AclSource::command;

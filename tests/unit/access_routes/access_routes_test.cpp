@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "common/base/advice.hpp"
 #include "common/base/bytes.hpp"
 #include "common/base/collect.hpp"
 #include "common/base/json.hpp"
@@ -247,8 +248,8 @@ TEST_F(OpenAccessRoutes, OpensAResourceOnlyWithTheConsentForLessSecurity) {
               "NOT_CONFIRMED");
     EXPECT_EQ(sent[kDeleteAclsKey], 0);
     const auto plan = call("planAclRemoval", last).value().body;
-    EXPECT_THAT(confirm(plan, {.irreversible = true}).error().message,
-                ::testing::EndsWith("add --allow-less-security"));
+    EXPECT_THAT(message_with_flags(confirm(plan, {.irreversible = true}).error()),
+                ::testing::EndsWith("--allow-less-security"));
     EXPECT_TRUE(confirm(plan, {.less_security = true}));
     EXPECT_TRUE(call("removeAcls", accepting(last, plan)));
     EXPECT_EQ(sent[kDeleteAclsKey], 1);
@@ -259,8 +260,8 @@ TEST_F(OpenAccessRoutes, LocksOthersOutOnlyWithAConsent) {
     EXPECT_EQ(error_of("createAcls", first).code, "NOT_CONFIRMED");
     EXPECT_EQ(sent[kCreateAclsKey], 0);
     const auto plan = call("planAclCreation", first).value().body;
-    EXPECT_THAT(confirm(plan, {.less_security = true}).error().message,
-                ::testing::EndsWith("add --yes"));
+    EXPECT_THAT(message_with_flags(confirm(plan, {.less_security = true}).error()),
+                ::testing::EndsWith("--yes"));
     EXPECT_TRUE(confirm(plan, {.irreversible = true}));
     EXPECT_EQ(error_of("createAcls", accepting(acl_request(read_acl("bob", "o")), plan)).code,
               "NOT_CONFIRMED");

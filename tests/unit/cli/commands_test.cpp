@@ -347,7 +347,8 @@ TEST(Errors, OfTheCommandLineShowItsUsage) {
     EXPECT_EQ(report_usage(terminal, {"topic delete", "NAME is missing", "the topic's name"}), 2);
     EXPECT_EQ(fake.err,
               "error: NAME is missing; the topic's name\n"
-              "usage: ballast topic delete NAME [--allow-internal] [--dry-run] [-y] [-o FORMAT]\n"
+              "usage: ballast topic delete NAME [--allow-internal] [--dry-run] [--accept-loss]\n   "
+              "        [-y] [-o FORMAT]\n"
               "next: ballast topic delete --help\n");
 }
 

@@ -121,7 +121,8 @@ TEST(Help, OfAGroupListsItsCommands) {
 
 TEST(Help, UsageLineShowsArgumentsAndOptions) {
     EXPECT_EQ(usage_line(*find_command("topic delete")),
-              "ballast topic delete NAME [--allow-internal] [--dry-run] [-y] [-o FORMAT]");
+              "ballast topic delete NAME [--allow-internal] [--dry-run] [--accept-loss]\n          "
+              " [-y] [-o FORMAT]");
     EXPECT_EQ(usage_line(*find_command("completion")), "ballast completion SHELL");
 }
 

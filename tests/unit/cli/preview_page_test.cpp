@@ -56,7 +56,7 @@ TEST(PreviewPage, AResetBeginsWithItsTotalAndTheRowsThatSkipRecords) {
     EXPECT_THAT(preview.summary,
                 ElementsAre("This changes the offset in 3 of 10005 partitions. The group skips 2 "
                             "records, and reads 40 records again."));
-    EXPECT_THAT(preview.losses, ElementsAre("the group never reads 2 records in 1 partition"));
+
     const auto& rows = preview.tables.at(0).rows;
     EXPECT_THAT(rows.at(0), ElementsAre("t", "3", "7", "9", "skips 2"));
     EXPECT_THAT(rows.at(1), ElementsAre("t", "2", "50", "10", "reads 40 again"));

@@ -87,9 +87,10 @@ TEST(TopicOutput, IsYamlAndJson) {
 TEST(TopicOutput, ListsOneRowATopic) {
     FakeTerminal fake;
     Json::Value list;
-    list["topics"].append(
-        api::write(api::TopicSummary{.name = "orders", .partitions = 3, .replication_factor = 2}));
-    list["topics"].append(api::write(api::TopicSummary{.name = "__offsets", .internal = true}));
+    list["topics"].append(json_object(
+        {{"name", "orders"}, {"partitions", 3}, {"replication_factor", 2}, {"internal", false}}));
+    list["topics"].append(json_object(
+        {{"name", "__offsets"}, {"partitions", 0}, {"replication_factor", 0}, {"internal", true}}));
     EXPECT_EQ(render_topics(list, OutputFormat::table, fake.make()),
               "NAME       PARTITIONS  REPLICAS  KIND\n"
               "orders              3         2\n"

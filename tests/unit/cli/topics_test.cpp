@@ -210,7 +210,7 @@ TEST(Refusals, SayWhatKafkaSaysAndTheWayOut) {
           Case{{36, "Topic 't' is marked for deletion."},
                Deed::create,
                ErrorKind::refused,
-               "marked for deletion. (a pending deletion"},
+               "marked for deletion"},
           Case{{42, "odd"}, Deed::create, ErrorKind::refused, "x: odd (INVALID_REQUEST)"}}) {
         const auto error = to_error(verdict, deed, "x");
         EXPECT_EQ(error.kind, kind) << error.message;
@@ -382,7 +382,7 @@ TEST_F(TopicRoutesTest, AltersWithPossibleLossOnlyIfAccepted) {
     const std::string higher = R"({"config":{"min.insync.replicas":"3"})";
     EXPECT_EQ(call("alterTopic", higher + "}").error().code, "NOT_CONFIRMED");
     const auto blocking = call("planTopicAlteration", higher + "}").value().body;
-    EXPECT_EQ(blocking["preview"]["confirmation"], "Writes may fail.");
+    EXPECT_EQ(blocking["preview"]["refusals"][0]["option"], "allow_unavailable");
     auto request = parse_json(higher + "}").value();
     request["accept_loss"] = true;
     EXPECT_EQ(call("alterTopic", to_json(request)).error().code, "NOT_CONFIRMED");

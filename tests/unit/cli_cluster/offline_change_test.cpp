@@ -2,6 +2,7 @@
 
 #include <gmock/gmock.h>
 
+#include "common/base/advice.hpp"
 #include "tests/unit/cli/fake_terminal.hpp"
 
 namespace ballast::cli {
@@ -35,7 +36,7 @@ class OfflineChange : public ::testing::Test {
         const auto confirmed = confirm_offline_change(coordinator::compare_documents(from, to, {}),
                                                       "", given, terminal);
         EXPECT_TRUE(confirmed || confirmed.error().kind == ErrorKind::refused);
-        return confirmed ? "" : confirmed.error().message;
+        return confirmed ? "" : message_with_flags(confirmed.error());
     }
 
     std::vector<coordinator::Revision> revisions_{

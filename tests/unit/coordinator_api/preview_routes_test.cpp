@@ -18,7 +18,7 @@ using ::testing::IsEmpty;
 Preview preview_of(Api& api, const std::string& path, const std::string& body = "{}") {
     const auto answer = api.order(path, body);
     EXPECT_EQ(answer.status, 200) << answer.body;
-    return preview_from_json(json(answer)["preview"]);
+    return api::read<Preview>(json(answer)["preview"]).value();
 }
 
 Json::Value with_setting(const Api& api, const std::string& key, const std::string& value) {

@@ -77,7 +77,8 @@ TEST(Guard, AsksBeforeAHigherMinimumBlocksWrites) {
         const auto open = unconfirmed(effects_of(change), {.less_security = true});
         ASSERT_EQ(std::ranges::any_of(open, &Effect::blocks_writes), blocks)
             << from << " " << to.value_or("");
-        EXPECT_TRUE(approve(change, {.loss = true}));
+        EXPECT_TRUE(approve(change, {.loss = true, .unavailable = true}));
+        EXPECT_EQ(approve(change, {.loss = true, .irreversible = true}).has_value(), !blocks);
         EXPECT_TRUE(!blocks || approve(change, {.effects = {open.front().id()}}));
     }
 }
@@ -172,7 +173,7 @@ TEST(MorePartitions, NeedAConsentOnlyIfTheyAreKnownToDoHarm) {
     change.is_compacted = false;
     change.stateful_readers = "word-count";
     EXPECT_TRUE(guard::approve(change, {}).error().message.contains("word-count"));
-    EXPECT_TRUE(guard::approve(change, {.loss = true}));
+    EXPECT_TRUE(guard::approve(change, {.irreversible = true}));
 }
 
 }  // namespace

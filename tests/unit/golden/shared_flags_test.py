@@ -161,11 +161,10 @@ class SharedFlags(unittest.TestCase):
                 done, changes = run_line(f"{line} {flags}", "done", answer)
                 self.assertEqual((done.returncode, len(changes)), expected, (line, flags, answer))
 
-    def test_the_confirmation_reaches_a_coordinator_that_asks_for_it(self):
+    def test_the_confirmation_reaches_the_coordinator(self):
         for line in [*IRREVERSIBLE, "migrate finalize"]:
-            for scenario, member in (("irreversible", True), ("done", None)):
-                _, changes = run_line(f"{line} -y", scenario)
-                self.assertIs(changes[0][1].get("accept_irreversible"), member, line)
+            _, changes = run_line(f"{line} -y", "done")
+            self.assertIs(changes[0][1].get("accept_irreversible"), True, line)
 
     def test_no_command_takes_a_busy_coordinator_for_an_absent_one(self) -> None:
         paths = ARGUMENTS.keys() - {"maintenance start", "maintenance end"}  # These wait for it.

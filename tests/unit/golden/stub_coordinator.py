@@ -48,12 +48,11 @@ DETAILS = {
     },
 }
 LOSS = {"data_loss": True, "partitions": "orders-0\n", "loss_id": "a1"}
+PREVIEW = {"summary": ["a change"], "effects": []}
+FEWER_REPLICAS = {"id": "c3", "risk": "accept_loss", "needs_consent": True, "intended": True}
 REFUSAL = {"code": "NOT_SAFE", "message": "orders-0 would be offline"}
 # What becomes of an operation in each scenario. In `resumed`, an earlier one is paused at first.
-# In `irreversible`, the plan asks for a consent, which that of an older coordinator never does.
-ENDS = {"halted": "HALTED", "slow": "RUNNING"} | dict.fromkeys(
-    ("done", "refused", "resumed", "irreversible"), "DONE"
-)
+ENDS = {"halted": "HALTED", "slow": "RUNNING"} | dict.fromkeys(("done", "refused", "resumed"), "DONE")
 
 
 def subject_of(request):
@@ -61,6 +60,15 @@ def subject_of(request):
         f" {name}={json.dumps(request[name], separators=(',', ':'))}"
         for name in SUBJECTS[request["kind"]].split()
         if name in request
+    )
+
+
+def is_irreversible(request):
+    return (
+        request["kind"] == "finalize-upgrade"
+        or request.get("goal") == "finalize"
+        or request.get("purge")
+        or request.get("role") == "controller"
     )
 
 
@@ -210,6 +218,7 @@ class StubCoordinator(http.server.HTTPServer):
         )
 
     def plan(self, request):
+        """It has no effects, like that of 0.5.0."""
         details = DETAILS.get(request["kind"], {}) | (LOSS if request.get("accept_loss") else {})
         return {
             "goal": goal_of(request),
@@ -218,7 +227,7 @@ class StubCoordinator(http.server.HTTPServer):
             "node_control": "coordinator",
             "blocked_by": self.request["kind"] + "-1" if self.request else None,
             "refusal": REFUSAL if self.scenario == "refused" else None,
-        } | ({"irreversible": "This cannot be undone."} if self.scenario == "irreversible" else {})
+        } | ({"irreversible": "This cannot be undone."} if is_irreversible(request) else {})
 
     def change(self, path, body):
         self.changes.append([path, body])
@@ -264,16 +273,21 @@ class StubCoordinator(http.server.HTTPServer):
                 "before": spread,
                 "after": spread,
                 "warnings": [{"message": "orders gets fewer replicas"}],
+                "preview": PREVIEW | {"effects": [FEWER_REPLICAS] if "replicas" in (body or {}) else []},
             },
-            "/v1/diff": {
+            "/v1/plan/apply": {
                 "changes": [{"what": "a change", "restarts": "kafka", "may_lose_records": False}],
                 "refused": [],
+                "preview": PREVIEW,
             },
         }
         if path == "/v1/plan/operation":
             return 200, self.plan(body)
-        if path.startswith(("/v1/plan/operations/", "/v1/plan/drain")):
-            return 200, {"preview": {"summary": ["a change"]}}
+        if path.startswith(("/v1/plan/operations/", "/v1/plan/drain", "/v1/plan/drift")):
+            return 200, {"preview": PREVIEW}
+        if path == "/v1/apply":
+            status, answer = self.change(path, body)
+            return status, {"operation": answer} if status == 200 else answer
         if method == "POST" and path.startswith(("/v1/operations", "/v1/maintenance")):
             return self.change(path, body)
         if path in reads:

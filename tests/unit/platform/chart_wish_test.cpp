@@ -128,6 +128,7 @@ class ChartCodes : public ::testing::Test {
     document::Document wanted_;
     std::optional<TimeWindow> window_;
     std::vector<std::string> cancelled_;
+    guard::Consent consent_;  // of the last operation that began
 
     ChartCodes() { wanted_.kafka.config["log.retention.hours"] = "1"; }
 
@@ -145,6 +146,7 @@ class ChartCodes : public ::testing::Test {
         }
         auto& begun = record(OperationKind::apply, OperationState::running);
         begun.work = request.work;
+        consent_ = request.consent;
         begun.work.document.revision = document::revision(wanted_);
         co_return begun;
     }
@@ -190,7 +192,8 @@ TEST_F(ChartCodes, CountOnceWhateverTheJournalForgets) {
     record(OperationKind::roll);
     ASSERT_FALSE(is_refused()) << "another kind of operation leaves the code valid";
     const auto& work = journal_.back().work;
-    EXPECT_FALSE(work.options.allow_unavailable || work.options.allow_client_errors);
+    EXPECT_FALSE(consent_.less_security || work.options.allow_unavailable ||
+                 consent_.client_errors);
     EXPECT_FALSE(is_refused()) << "the change is under way";
     EXPECT_EQ(journal_.size(), 2U);
     journal_.back().state = OperationState::done;
@@ -241,7 +244,7 @@ TEST_F(ChartCodes, LetAChangeGoOnThatClientErrorsHaveHalted) {
     EXPECT_FALSE(look());
     EXPECT_THAT(cancelled_, ::testing::ElementsAre("1"));
     EXPECT_FALSE(look());
-    EXPECT_TRUE(journal_.back().work.options.allow_client_errors);
+    EXPECT_TRUE(consent_.client_errors);
 }
 
 TEST_F(ChartCodes, EndWithTheirChangeEvenIfTheClockHasJumpedBack) {
