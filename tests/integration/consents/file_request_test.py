@@ -39,8 +39,8 @@ def follow_manual(cluster):
 
 def kill_during_apply(cluster):
     text = (cluster.space.folder / "cluster.yaml").read_text()
-    text = text.replace("replicas: 4", "replicas: 3\n  config: {num.io.threads: 9}") + "topics: [{name: late}]\n"
-    file = cluster.file("smaller.yaml", text)
+    text = text.replace("replicas: 4", "replicas: 3\n  config: {num.io.threads: 9}")
+    file = cluster.file("smaller.yaml", text + "topics: [{name: late}]\n")
     count = len(cluster.json("operations list")["operations"])
     command = cluster.start(f"apply {file} --yes")
     eventually(lambda: len(cluster.json("operations list")["operations"]) > count)

@@ -71,13 +71,17 @@ def last_operation(cluster):
     return next(iter(cluster.json("operations list")["operations"]), {"id": ""})["id"]
 
 
+def loss_flag(cluster):
+    return "--accept-loss" if "--accept-loss" in cluster.ballast("apply --help") else "--yes"
+
+
 def starts_operation(cluster, arguments):
     """The operation is cancelled, because only its start is of interest."""
     cluster.settle()
     before = last_operation(cluster)
     yield Harm(arguments, lambda: last_operation(cluster) != before)
     cluster.ballast("operations cancel --wait")
-    cluster.ballast("apply --wait --yes --allow-client-errors --allow-less-security")
+    cluster.ballast(f"apply --wait {loss_flag(cluster)} --allow-client-errors --allow-less-security")
 
 
 def alters(cluster, name, key, value):
@@ -122,10 +126,11 @@ def imports(cluster, partitions, config):
     name = new_topic(cluster)
     topic = {"partitions": partitions, "replicas": 2, "config": config}
     file = cluster.file("import.json", json.dumps({"topics": {name: topic}}))
-    return Harm(
-        str(file),
-        lambda: len(cluster.kafka.partitions(name)) > 1 or setting(cluster, name, "retention.ms") == "3600000",
-    )
+
+    def has_happened():
+        return len(cluster.kafka.partitions(name)) > 1 or setting(cluster, name, "retention.ms") == "3600000"
+
+    return Harm(str(file), has_happened)
 
 
 @harm("import", "shorter retention")
@@ -249,8 +254,7 @@ def longer_default_retention(cluster):
 @harm("operations rollback", "shorter retention")
 def rollback(cluster):
     before = broker_retention(cluster)
-    flag = "--accept-loss" if "--accept-loss" in cluster.ballast("apply --help") else "--yes"
-    cluster.ballast(f"apply --set {RETENTION}=904800000 --wait {flag}")
+    cluster.ballast(f"apply --set {RETENTION}=904800000 --wait {loss_flag(cluster)}")
     yield Harm("--wait", lambda: broker_retention(cluster) == before)
 
 
