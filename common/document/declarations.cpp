@@ -222,8 +222,9 @@ std::vector<DeclarationChange> declaration_changes(const Declarations& from,
         if (text_of(one) != text_of(other)) {
             const bool keeps_quota =
                 key == "quotas" && !one.leaves.empty() && !other.leaves.empty();
-            changes.push_back({key, text_of(one), text_of(other),
-                               describe_change(keeps_quota ? key + " " + name : key, one, other)});
+            changes.push_back(
+                {key, text_of(one), text_of(other),
+                 describe_change(keeps_quota ? fmt::format("{} {}", key, name) : key, one, other)});
         }
     }
     if (const auto one = join(from.confirm_access, ", "), other = join(to.confirm_access, ", ");

@@ -56,8 +56,8 @@ void add_lines(api::Names& lines, std::string_view label, const api::Names& more
 void add_declarations(Preview& preview, const api::DeclarationReport& report) {
     add_lines(preview.summary, "planned: ", report.done);
     add_lines(preview.summary, "later: ", report.waiting);
-    add_lines(preview.notes, "override: ", *report.overrides);
-    add_lines(preview.notes, "drift: ", report.drift);
+    add_lines(preview.summary, "override: ", *report.overrides);
+    add_lines(preview.summary, "drift: ", report.drift);
     add_lines(preview.warnings, "", *report.warnings);
     for (auto effect : *report.effects) {
         effect.needs_consent = false;

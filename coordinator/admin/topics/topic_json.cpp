@@ -46,7 +46,7 @@ Result<api::TextMap> requested_config(api::TextMap config) {
         value = in_kafka_units(name, value);
         const auto text = trim(value);
         if (name.ends_with(".ms") && !text.empty() && is_digit(text.front()) &&
-            !parse_integer(text)) {
+            text.find_first_of("abcdefghijklmnopqrstuvwxyzDHMS") != std::string_view::npos) {
             return fail(
                 ErrorKind::invalid,
                 fmt::format("{}: '{}' is not a duration; write whole numbers with the units "

@@ -31,7 +31,7 @@ Result<int> run_override_list(const Reader& read, const ClusterChoice& choice, T
 }
 
 Result<int> run_override_drop(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto names = read.all_arguments();
+    const auto& names = read.all_arguments();
     TRY(const auto report, post_admin<api::DeclarationReport>(choice, "/v1/overrides/drop",
                                                               api::OverrideNames{names}));
     for (const auto& name : names) {

@@ -39,7 +39,7 @@ Result<coordinator::Attachment> with_upgrade_command(const ClusterFolder& folder
 // another operation is unfinished.
 Result<std::string> unfinished_upgrade(const ClusterChoice& choice,
                                        const api::RollRequest& request) {
-    TRY(const auto id, active_operation(choice));
+    TRY(auto id, active_operation(choice));
     if (id.empty()) {
         return id;
     }

@@ -17,7 +17,6 @@
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/preview_page.hpp"
-#include "coordinator/cli/status/pages.hpp"
 #include "coordinator/platform/attached/attachment.hpp"
 #include "coordinator/preview/plan_previews.hpp"
 #include "coordinator/state/cluster_index.hpp"
@@ -42,6 +41,10 @@ api::RollRequest roll_request(const Reader& read) {
         {}, read);
 }
 
+std::string roll_preview_page(const api::Plan& plan, const Terminal& terminal) {
+    return preview_page(*plan.preview, terminal);
+}
+
 Result<int> run_plan_roll(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto request = roll_request(read);
     TRY_VOID(find_nodes_of(choice, *request.nodes, *request.role));
@@ -58,7 +61,7 @@ Result<int> run_plan_roll(const Reader& read, const ClusterChoice& choice, Termi
     if (std::erase_if(preview.refusals, is_lifted) > 0 && preview.refusals.empty()) {
         preview = roll_preview(plan);
     }
-    print_or_report<api::Plan>(plan, read.output(), plan_page, terminal);
+    print_or_report<api::Plan>(plan, read.output(), roll_preview_page, terminal);
     // Another operation that is in the way fails only a dry run.
     const int code = plan_exit_code(plan);
     return code == kExitDone && read.flag("dry-run") && !check_not_refused(preview) ? kExitRefused

@@ -7,6 +7,7 @@
 
 #include "common/base/advice.hpp"
 #include "common/base/collect.hpp"
+#include "common/base/display_width.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/preview_page.hpp"

@@ -55,9 +55,10 @@ Request granted(Request request, const Accepted& accepted, const Reader& read) {
 }
 
 template <class Answer, class Request>
-Result<Answer> post_admin(const ClusterChoice& choice, std::string path, const Request& request) {
-    return api::read<Answer>(call_admin(
-        choice, {.method = "POST", .path = std::move(path), .body = api::write(request)}));
+Result<Answer> post_admin(const ClusterChoice& choice, const std::string& path,
+                          const Request& request) {
+    return api::read<Answer>(
+        call_admin(choice, {.method = "POST", .path = path, .body = api::write(request)}));
 }
 
 Error outdated_for_consents();
