@@ -137,9 +137,7 @@ net::awaitable<ListenerUse> find_listener_use(GateParts& parts, document::Docume
             continue;
         }
         const auto clients = co_await read_connected_clients(*agent, kReviewQuestion);
-        const auto logins = clients ? co_await read_listeners_with_logins(*agent, kReviewQuestion)
-                                    : std::unexpected(clients.error());
-        if (!logins) {
+        if (!clients) {
             use.is_complete = false;
             break;
         }
@@ -153,6 +151,11 @@ net::awaitable<ListenerUse> find_listener_use(GateParts& parts, document::Docume
             } else {
                 use.libraries[listener->name].insert(client.software + " " + client.version);
             }
+        }
+        const auto logins = co_await read_listeners_with_logins(*agent, kReviewQuestion);
+        if (!logins) {
+            use.is_complete = false;
+            break;
         }
         for (const auto& one : *logins) {  // Kafka also counts each connection without a login.
             if (const auto listener = find(one);

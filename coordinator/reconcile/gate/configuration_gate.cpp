@@ -260,15 +260,26 @@ net::awaitable<Gated<void>> check_settings(GateParts& parts, const ChangePlan& p
     co_return Gated<void>();
 }
 
+// It equals that of a plain `ballast scale`, so each continues what the other has started.
 std::string subject_of_scaling(const Scaling& scaling) {
-    return subject_of(
-        parse_json(scale_body(scaling.role, scaling.replicas)).value_or(Json::Value()));
+    return subject_of(api::write(api::ScaleRequest{.role = std::string(to_string(scaling.role)),
+                                                   .replicas = scaling.replicas,
+                                                   .remove = api::Names(),
+                                                   .purge = false,
+                                                   .rebalance = true}));
 }
 
+// An operation that has yet to apply the settings of another file is not the same.
 std::string find_same_scaling(const OperationBook& book, const Scaling& scaling) {
+    const auto has_configured = [&](const Staged& staged) {
+        return staged.goal.role == scaling.role && staged.goal.replicas == scaling.replicas &&
+               std::ranges::any_of(staged.stages, [](const auto& stage) {
+                   return stage.name == "configure" && stage.state == StageState::done;
+               });
+    };
     const auto found = std::ranges::find_if(book.all(), [&](const Operation& one) {
-        return !is_over(one.state) && one.state != OperationState::cancelling &&
-               one.subject == subject_of_scaling(scaling);
+        return !is_over(one.state) && one.state != OperationState::cancelling && one.staged &&
+               (one.subject == subject_of_scaling(scaling) || has_configured(*one.staged));
     });
     return found == book.all().end() ? "" : found->id;
 }
@@ -291,7 +302,7 @@ net::awaitable<Gated<OperationRequest>> settle_scaling(GateParts& parts, const C
     auto body = scale_body(plan.scaling->role, plan.scaling->replicas,
                            request.work.options.allow_unavailable);
     request.work = {.kind = OperationKind::scale};
-    request.subject = subject_of_scaling(*plan.scaling);
+    request.subject = plan.configures() ? "scale and configure" : subject_of_scaling(*plan.scaling);
     co_return co_await settle_staged(parts, std::move(request), std::move(body));
 }
 

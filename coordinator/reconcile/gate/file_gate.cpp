@@ -40,11 +40,14 @@ net::awaitable<Result<api::DeclarationReport>> run_pass(
     co_return std::move(done.report);
 }
 
+bool is_final(const Error& error) {
+    return error.kind == ErrorKind::refused || error.kind == ErrorKind::invalid;
+}
+
 // The journal keeps the text for another attempt unless the declarations are stored or refused. If
 // they are refused, the settings must not go ahead without them.
 net::awaitable<void> note_stored(GateParts& parts, std::string id, Result<void> stored) {
-    if (!stored && stored.error().kind != ErrorKind::refused &&
-        stored.error().kind != ErrorKind::invalid) {
+    if (!stored && !is_final(stored.error())) {
         co_return;
     }
     (void)co_await parts.operations.change(id, [&](Operation& operation) {
@@ -217,8 +220,7 @@ net::awaitable<Gated<AppliedFile>> apply_file(GateParts& parts, OperationRequest
     }
     auto& told = applied.declarations.emplace(report.value_or(api::DeclarationReport()));
     if (!report) {
-        (report.error().kind == ErrorKind::refused ? told.refused : told.waiting)
-            .push_back(report.error().message);
+        (is_final(report.error()) ? told.refused : told.waiting).push_back(report.error().message);
     }
     co_return applied;
 }

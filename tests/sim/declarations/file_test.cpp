@@ -297,6 +297,25 @@ TEST_F(OneFile, ContinuesItsScalingWhenItIsRepeated) {
     EXPECT_EQ(code_of(send(with_replicas(larger, Role::kafka, 5), "")), "OPERATION_ACTIVE");
 }
 
+TEST_F(OneFile, ContinuesTheSameScalingOfACommand) {
+    ASSERT_EQ(
+        world_.api
+            ->order(
+                "/v1/operations",
+                R"({"kind":"scale","role":"kafka","replicas":4,"remove":[],"purge":false,"rebalance":true})")
+            .status,
+        201);
+    EXPECT_EQ(
+        json(send(with_replicas(world_.configuration, Role::kafka, 4), ""))["operation"]["id"],
+        "scale-1");
+}
+
+TEST_F(OneFile, DoesNotContinueAScalingThatBringsOtherSettings) {
+    ASSERT_EQ(send(with_replicas(with_setting(), Role::kafka, 4), "").status, 200);
+    EXPECT_EQ(code_of(send(with_replicas(world_.configuration, Role::kafka, 4), "")),
+              "OPERATION_ACTIVE");
+}
+
 // A client of this route sends only the scaling if the answer has one.
 TEST_F(OneFile, IsTheOnlyWayToScaleTogetherWithSettings) {
     const api::DiffRequest request{
