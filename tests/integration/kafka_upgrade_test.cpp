@@ -46,7 +46,7 @@ class Upgrade : public FaultFixture<Upgrade> {
 TEST_F(Upgrade, HasAWayBackUntilItIsFinalAndClientsGoOn) {
     const auto missing = cluster().ballast("upgrade", {"--to", "3.9.99", "--wait"});
     EXPECT_EQ(missing.exit_code, 1);
-    EXPECT_THAT(missing.out, HasSubstr("Kafka 3.9.99 is not installed on this host"));
+    EXPECT_THAT(missing.err, HasSubstr("Kafka 3.9.99 is not installed on this host"));
     expect_version("3.7.2");
     const SystemClock clock;
     const auto load = judge::Judge::start(

@@ -68,6 +68,7 @@ net::awaitable<void> store_left_declarations(GateParts& parts) {
     if (left == all.end() || !parts.view() || !check_state_current(*parts.view())) {
         co_return;
     }
+    // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): The book changes while we wait.
     const auto operation = *left;
     Result<void> stored = fail(ErrorKind::refused, "the operation was cancelled first");
     if (operation.state != OperationState::cancelled) {
