@@ -366,8 +366,10 @@ int run_apply(const DocumentChoice& document, const Reader& read, const ClusterC
                                  read, terminal, [&](const Accepted& accepted) {
                                      return send_file(*question, accepted, read, choice, terminal);
                                  });
-    if (code && is_dry_run && diff.changes.empty() &&
-        !diff.declarations->compared.optional().value_or(true)) {
+    if (!code || !is_dry_run) {
+        return code ? *code : report_not_applied(code.error(), diff, choice, terminal);
+    }
+    if (diff.changes.empty() && !diff.declarations->compared.optional().value_or(true)) {
         return report_error(
             terminal,
             {ErrorKind::unreachable, "the declarations could not be compared with Kafka", {}});
@@ -377,11 +379,8 @@ int run_apply(const DocumentChoice& document, const Reader& read, const ClusterC
     std::erase_if(of_clients, [](const guard::Effect& one) {
         return one.risk() != Risk::client_errors && one.risk() != Risk::lockout;
     });
-    if (const auto checked = guard::check_risks(of_clients, read_consent(read));
-        code && is_dry_run && !checked) {
-        return report_refused(checked.error(), terminal);
-    }
-    return code ? *code : report_not_applied(code.error(), diff, choice, terminal);
+    const auto checked = guard::check_risks(of_clients, read_consent(read));
+    return checked ? *code : report_refused(checked.error(), terminal);
 }
 
 std::vector<CommandSpec> apply_rows() {

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 #include <algorithm>
 #include "common/base/advice.hpp"
-#include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/document/listener_pairs.hpp"
@@ -277,9 +276,10 @@ std::string find_same_scaling(const OperationBook& book, const Scaling& scaling)
                    return stage.name == "configure" && stage.state == StageState::done;
                });
     };
+    const auto subject = subject_of_scaling(scaling);
     const auto found = std::ranges::find_if(book.all(), [&](const Operation& one) {
         return !is_over(one.state) && one.state != OperationState::cancelling && one.staged &&
-               (one.subject == subject_of_scaling(scaling) || has_configured(*one.staged));
+               (one.subject == subject || has_configured(*one.staged));
     });
     return found == book.all().end() ? "" : found->id;
 }

@@ -9,33 +9,13 @@
 #include "common/document/members.hpp"
 #include "common/document/security_mode.hpp"
 #include "coordinator/operations/journal/operation_json.hpp"
-#include "coordinator/platform/node_platform.hpp"
 #include "coordinator/reconcile/gate/file_gate.hpp"
 #include "coordinator/state/declarations_file.hpp"
 #include "tests/sim/declarations/kafka_model.hpp"
 #include "tests/unit/coordinator_api/api_fixture.hpp"
+#include "tests/unit/reconcile/idle_nodes.hpp"
 
 namespace ballast::coordinator::test {
-
-struct WillingPlatform final : NodePlatform {
-    Instances instances;
-
-    Result<Instances> observe() override { return instances; }
-    Result<void> check_members(const MemberChange& /*change*/) override { return {}; }
-    Result<void> set_members(const MemberChange& /*change*/) override { return {}; }
-    Result<void> ensure_node(const std::string& /*name*/) override { return {}; }
-    Result<void> stop_node(const std::string& /*name*/) override { return {}; }
-    Result<void> remove_node(const std::string& /*name*/, bool /*purge*/) override { return {}; }
-    Result<void> confirm_started(const std::vector<std::string>& /*names*/) override { return {}; }
-    Result<void> accept_loss(const std::string& /*name*/) override { return {}; }
-};
-
-struct UnreachableAgent final : agent_api::Agent {
-    boost::asio::awaitable<Result<std::string>> ask(http::ClientRequest /*request*/,
-                                                    std::chrono::milliseconds /*limit*/) override {
-        co_return fail(ErrorKind::unreachable, "connection refused");
-    }
-};
 
 class FileWorld {
   public:
@@ -81,7 +61,7 @@ class FileWorld {
 
   private:
     Folder files_;
-    WillingPlatform platform_;
+    AgreeingPlatform platform_;
 
     void start_coordinator() {
         api = std::make_unique<Api>(quorum_of(configuration.kafka.replicas, 3, {}));
@@ -110,7 +90,7 @@ class FileWorld {
         calls_left -= calls_left > 0 ? 1 : 0;
         AdminCluster cluster{.name = "demo", .folder = folder(), .kafka = &kafka};
         cluster.document = [this] { return Result<document::Document>(configuration); };
-        cluster.agents = [](const NodeIdentity&) { return std::make_unique<UnreachableAgent>(); };
+        cluster.agents = [](const NodeIdentity&) { return std::make_unique<SilentAgent>(); };
         work(cluster);
         co_return Result<void>();
     }

@@ -10,6 +10,7 @@
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 #include "tests/unit/golden/golden_file.hpp"
 #include "tests/unit/plan/clusters.hpp"
+#include "tests/unit/reconcile/idle_nodes.hpp"
 
 namespace ballast::coordinator::test {
 namespace {
@@ -38,26 +39,6 @@ constexpr std::array kCompleteRequests{
     CompleteRequest{OperationKind::recover_quorum, R"({"lost":["kafka-1"],"loss_id":"a1"})"},
     CompleteRequest{OperationKind::replace_replica,
                     R"({"node":"kafka-1","partition":"orders-0","allow_unavailable":true})"}};
-
-struct AgreeingPlatform final : NodePlatform {
-    Result<Instances> observe() override {
-        return Instances{.running = {"kafka-0", "kafka-1", "kafka-2"}};
-    }
-    Result<void> check_members(const MemberChange& /*change*/) override { return {}; }
-    Result<void> set_members(const MemberChange& /*change*/) override { return {}; }
-    Result<void> ensure_node(const std::string& /*name*/) override { return {}; }
-    Result<void> stop_node(const std::string& /*name*/) override { return {}; }
-    Result<void> remove_node(const std::string& /*name*/, bool /*purge*/) override { return {}; }
-    Result<void> confirm_started(const std::vector<std::string>& /*names*/) override { return {}; }
-    Result<void> accept_loss(const std::string& /*name*/) override { return {}; }
-};
-
-struct SilentAgent final : agent_api::Agent {
-    boost::asio::awaitable<Result<std::string>> ask(http::ClientRequest /*request*/,
-                                                    std::chrono::milliseconds /*limit*/) override {
-        co_return fail(ErrorKind::unreachable, "connection refused");
-    }
-};
 
 // It names the members of the goal that have no default value.
 std::string outcome_text(const Result<Prepared>& prepared) {
@@ -105,6 +86,7 @@ TEST(Golden, RequestsWithStagesAreReadAsBefore) {
         cluster.nodes.push_back({.cluster = "demo", .id = id, .name = name, .address = name});
     }
     AgreeingPlatform platform;
+    platform.instances.running = {"kafka-0", "kafka-1", "kafka-2"};
     document::Document document;
     document.kafka.version = "3.9.2";
     const ActionContext context{cluster, platform, view, document, platform.observe().value()};
