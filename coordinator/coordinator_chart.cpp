@@ -16,12 +16,10 @@ namespace net = boost::asio;
 
 namespace {
 
-api::ScaleRequest chart_scale_request(Role role, int count, std::int64_t throttle,
-                                      const OperationRequest& request) {
+api::ScaleRequest chart_scale_request(Role role, int count, std::int64_t throttle) {
     return {.role = std::string(to_string(role)),
             .replicas = count,
-            .throttle = throttle > 0 ? Json::Value(throttle) : Json::Value("auto"),
-            .allow_unavailable = request.consent.unavailable};
+            .throttle = throttle > 0 ? Json::Value(throttle) : Json::Value("auto")};
 }
 
 }  // namespace
@@ -47,14 +45,14 @@ net::awaitable<Result<Operation>> Coordinator::begin_unasked(OperationRequest wa
 
 net::awaitable<Result<Operation>> Coordinator::scale_for_chart(Role role, int count,
                                                                OperationRequest request) {
-    const auto body = chart_scale_request(role, count, in_.chart_throttle, request);
+    const auto body = chart_scale_request(role, count, in_.chart_throttle);
     request.work = {.kind = OperationKind::scale};
     return begin_for_chart(std::move(request), to_json(api::write(body)));
 }
 
 net::awaitable<Result<Operation>> Coordinator::scale_pools_for_chart(const document::Kafka& wanted,
                                                                      OperationRequest request) {
-    auto body = chart_scale_request(Role::kafka, broker_count(wanted), in_.chart_throttle, request);
+    auto body = chart_scale_request(Role::kafka, broker_count(wanted), in_.chart_throttle);
     body.pools = to_vector(to_json_value(wanted.pools));
     request.work = {.kind = OperationKind::scale};
     return begin_for_chart(std::move(request), to_json(api::write(body)));

@@ -6,7 +6,6 @@
 #include <array>
 #include <utility>
 
-#include "common/base/risk.hpp"
 #include "common/base/text.hpp"
 
 namespace ballast {
@@ -44,6 +43,14 @@ Error lifted_by(Error error, std::string_view member) {
     return with_advice(std::move(error), fmt::format("to go ahead anyway, use {{{}}}", member));
 }
 
+Error lifted_by(Error error, Risk risk) {
+    return lifted_by(std::move(error), row_of(risk).member);
+}
+
+std::string flag_for(Risk risk) {
+    return fmt::format("--{}", row_of(risk).flag);
+}
+
 std::string advised_member(const Error& error) {
     const auto parts = split(error.advice, '{');
     return parts.size() < 2 ? "" : std::string(parts[1].substr(0, parts[1].find('}')));
@@ -51,7 +58,7 @@ std::string advised_member(const Error& error) {
 
 std::string flag_for(std::string_view member) {
     if (const auto risk = risk_of_member(member); risk != Risk::none) {
-        return fmt::format("--{}", row_of(risk).flag);
+        return flag_for(risk);
     }
     for (const auto& [name, flag] : kOtherFlags) {
         if (name == member) {

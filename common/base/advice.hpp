@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "common/base/result.hpp"
+#include "common/base/risk.hpp"
 
 namespace ballast {
 
@@ -13,11 +14,13 @@ namespace ballast {
 Error with_advice(Error error, std::string advice);
 // Advises the member of the request that lifts this refusal.
 Error lifted_by(Error error, std::string_view member);
+Error lifted_by(Error error, Risk risk);
 // Returns the first member that the advice names, or an empty text.
 std::string advised_member(const Error& error);
 
 // Returns the option of the CLI that sets this member, such as --allow-internal.
 std::string flag_for(std::string_view member);
+std::string flag_for(Risk risk);
 
 // These return the message, followed by the advice.
 std::string message_with_flags(const Error& error);

@@ -43,8 +43,9 @@ using http::Response;
 constexpr std::size_t kLargestFile = std::size_t{4} << 20U;
 
 template <class Message>
-Result<Message> read_file_body(const Request& request) {
-    TRY(const auto root, parse_json(request.body, {.bytes = kLargestFile}));
+Result<Message> read_file_body(const Result<Json::Value>& parsed) {
+    TRY_VOID(parsed);
+    const auto& root = *parsed;
     if (root.isObject()) {
         TRY_VOID(read_against(root));
     }
@@ -73,7 +74,8 @@ net::awaitable<Response> get_document(ApiParts& parts, Request request) {
 
 template <bool IsFile>
 net::awaitable<Response> post_diff(ApiParts& parts, Request request) {
-    const auto body = read_file_body<api::DiffRequest>(request);
+    const auto body =
+        read_file_body<api::DiffRequest>(parse_json(request.body, {.bytes = kLargestFile}));
     if (!body) {
         co_return http::error_response(body.error());
     }
@@ -92,8 +94,9 @@ net::awaitable<Response> post_diff(ApiParts& parts, Request request) {
 net::awaitable<Gated<api::FileResult>> apply_requested_file(ApiParts& parts,
                                                             const Request& request) {
     const auto read = [&]() -> Result<std::pair<OperationRequest, std::string>> {
-        TRY(const auto body, read_file_body<api::FileRequest>(request));
-        TRY(auto wanted, read_file_request(api::write(body)));
+        const auto root = parse_json(request.body, {.bytes = kLargestFile});
+        TRY(const auto body, read_file_body<api::FileRequest>(root));
+        TRY(auto wanted, read_apply_request(*root));
         TRY_VOID(take_caller(request, wanted));
         wanted.work.document = {.text = body.document, .against = static_cast<int>(*body.against)};
         wanted.supersede = *body.supersede;
@@ -162,8 +165,9 @@ net::awaitable<Preview> add_scaling(ApiParts& parts, const ChangePlan& plan, boo
     const Objection downtime{"NOT_SAFE", is_unsafe ? *answer->refusal->message : "",
                              row_of(Risk::unavailable).member};
     if (is_unsafe) {
-        answer = co_await staged_plan_answer(parts, {.work = wanted.work, .rest = wanted.rest},
-                                             scale_body(scaling.role, scaling.replicas, true));
+        answer = co_await staged_plan_answer(
+            parts, {.work = wanted.work, .consent = {.unavailable = true}, .rest = wanted.rest},
+            scale_body(scaling.role, scaling.replicas));
     }
     if (!answer || answer->refusal.is_set()) {
         diff.refused.push_back(

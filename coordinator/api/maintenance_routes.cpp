@@ -23,7 +23,7 @@ namespace net = boost::asio;
 struct MaintenanceCall {
     std::string host;
     bool ends = false;
-    bool allow_unavailable = false;
+
     std::string operation;  // The caller only asks how this one is doing.
     OperationRequest request;
     std::vector<std::string> nodes;
@@ -34,8 +34,9 @@ Result<MaintenanceCall> read_maintenance_call(const http::Request& request) {
     TRY(const auto body, api::read_request<api::MaintenanceRequest>(root));
     MaintenanceCall call{.host = body.host,
                          .ends = body.action == "end",
-                         .allow_unavailable = *body.allow_unavailable,
+
                          .operation = *body.operation};
+    TRY(call.request.consent, guard::read_consent(root));
     TRY(call.request.reason, read_reason(JsonView(root)));
     if (!is_host_name(call.host)) {
         return fail(ErrorKind::invalid,
@@ -102,7 +103,7 @@ Result<api::Maintenance> wait_or_refuse(const OperationBook& book, const Refusal
 net::awaitable<Result<api::Maintenance>> continue_maintenance(ApiParts& parts, std::string id,
                                                               const MaintenanceCall& call) {
     const auto& book = std::as_const(parts.operations).book();
-    const MaintenanceRepeat repeat{call.request.by, call.ends, call.allow_unavailable};
+    const MaintenanceRepeat repeat{call.request.by, call.ends, call.request.consent};
     CO_TRY_VOID(co_await parts.operations.change(id, [&](Operation& operation) {
         repeat_maintenance(operation, repeat, parts.clock.wall());
     }));

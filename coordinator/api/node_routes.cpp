@@ -25,17 +25,18 @@ using agent_api::Verb;
 
 struct NodeCommandBody {
     std::string reason;
-    bool allow_unavailable = false;
+    StopPolicy policy;
 };
 
 Result<NodeCommandBody> read_node_command(const http::Request& request) {
     TRY(const auto root, parse_json(request.body.empty() ? "{}" : request.body));
-    TRY(const auto body, api::read_request<api::NodeCommandRequest>(root));
+    TRY_VOID(api::read_request<api::NodeCommandRequest>(root));
+    TRY(const auto consent, guard::read_consent(root));
     TRY(const auto reason, read_reason(JsonView(root)));
     return NodeCommandBody{
         fmt::format("{} (by {})", reason.empty() ? "requested through the API" : reason,
                     request.peer.name),
-        *body.allow_unavailable};
+        StopPolicy::of(consent)};
 }
 
 struct Reservation {
@@ -49,10 +50,10 @@ Result<Reservation> read_reservation(const http::Request& request) {
     if (body.nodes.empty()) {
         return fail(ErrorKind::invalid, "/nodes: must name at least one node");
     }
-    return Reservation{{.nodes = body.nodes,
-                        .restarts = *body.restart,
-                        .allow_unavailable = *body.allow_unavailable},
-                       *body.dry_run};
+    TRY(const auto consent, guard::read_consent(root));
+    return Reservation{
+        {.nodes = body.nodes, .restarts = *body.restart, .policy = StopPolicy::of(consent)},
+        *body.dry_run};
 }
 
 // After a yes, the nodes count as down for other requests, even before the view shows that. An
@@ -136,7 +137,7 @@ Result<void> check_and_reserve(ApiParts& parts, const ClusterView& view,
     }
     const Error error{ErrorKind::refused, message,
                       verdict.answer == Answer::no ? "NOT_SAFE" : "NOT_KNOWN"};
-    return std::unexpected(is_excusable ? lifted_by(error, "allow_unavailable") : error);
+    return std::unexpected(is_excusable ? lifted_by(error, Risk::unavailable) : error);
 }
 
 Result<agent_api::Command> checked_node_command(ApiParts& parts, Verb verb, const std::string& name,
@@ -151,8 +152,7 @@ Result<agent_api::Command> checked_node_command(ApiParts& parts, Verb verb, cons
     auto command = agent_api::make_command(verb, body.reason);
     if (verb == Verb::stop) {
         TRY_VOID(check_agent_version(*node, *view));
-        TRY_VOID(check_and_reserve(parts, *view,
-                                   {.nodes = {name}, .allow_unavailable = body.allow_unavailable}));
+        TRY_VOID(check_and_reserve(parts, *view, {.nodes = {name}, .policy = body.policy}));
         command.stopped_for = "";
         if (!node->incarnation.empty()) {
             command.expected_incarnation = node->incarnation;

@@ -140,15 +140,9 @@ Result<OperationRequest> read_operation_request(const Json::Value& root) {
     return request;
 }
 
-// A rollback and a whole file are both applied, and take every consent.
-template <class Request>
-Result<OperationRequest> read_apply_request(const Json::Value& root) {
-    TRY_VOID(api::read_request<Request>(root));
-    OperationRequest request{.work = {.kind = OperationKind::apply}};
-    TRY(request.consent, guard::read_consent(root));
-    request.work.options.allow_unavailable = request.consent.unavailable;
-    TRY(request.reason, read_reason(JsonView(root)));
-    return request;
+Result<OperationRequest> read_rollback_request(const Json::Value& root) {
+    TRY_VOID(api::read_request<api::RollbackRequest>(root));
+    return read_apply_request(root);
 }
 
 // Only a rebalance may exceed the usual limit. The journal stores a bounded part of its plan, but
@@ -212,12 +206,15 @@ std::expected<OperationRequest, http::Response> parse_operation_request(std::str
 }
 
 std::expected<OperationRequest, http::Response> parse_rollback_request(std::string_view body) {
-    return parse(trim(body).empty() ? std::string_view("{}") : body,
-                 read_apply_request<api::RollbackRequest>);
+    return parse(trim(body).empty() ? std::string_view("{}") : body, read_rollback_request);
 }
 
-Result<OperationRequest> read_file_request(const Json::Value& root) {
-    return read_apply_request<api::FileRequest>(root);
+Result<OperationRequest> read_apply_request(const Json::Value& root) {
+    OperationRequest request{.work = {.kind = OperationKind::apply}};
+    TRY(request.consent, guard::read_consent(root));
+    request.work.options.policy = StopPolicy::of(request.consent);
+    TRY(request.reason, read_reason(JsonView(root)));
+    return request;
 }
 
 Result<void> take_caller(const http::Request& request, OperationRequest& wanted) {

@@ -22,8 +22,8 @@ std::expected<OperationRequest, http::Response> parse_operation_request(std::str
 // The body of a rollback, which may be empty.
 std::expected<OperationRequest, http::Response> parse_rollback_request(std::string_view body);
 
-// The consents and the reason in the body of POST /v1/apply. Errors: invalid.
-Result<OperationRequest> read_file_request(const Json::Value& root);
+// The consents and the reason of a rollback or of a whole file.
+Result<OperationRequest> read_apply_request(const Json::Value& root);
 // Adds who asks, and the Idempotency-Key. Errors: invalid.
 Result<void> take_caller(const http::Request& request, OperationRequest& wanted);
 

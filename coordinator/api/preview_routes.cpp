@@ -180,8 +180,9 @@ Preview stop_preview(const ClusterView& view, const std::vector<std::string>& no
         preview.warnings.push_back(cost.message);
     }
     for (const auto& blocker : verdict.stop.blockers) {
-        add_objection(preview, Objection{blocker.code, blocker.message,
-                                         verdict.is_excusable ? "allow_unavailable" : ""});
+        add_objection(preview,
+                      Objection{blocker.code, blocker.message,
+                                verdict.is_excusable ? row_of(Risk::unavailable).member : ""});
     }
     add_agent_refusals(view, nodes, preview);
     return preview;

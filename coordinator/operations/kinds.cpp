@@ -22,13 +22,9 @@
 namespace ballast::coordinator {
 namespace {
 
-// Waiting would never remove these blockers, and only `allow_unavailable` does.
-std::vector<Blocker> lasting_blockers(const ClusterView& view, RollOptions options) {
-    if (std::exchange(options.allow_unavailable, true)) {
-        return {};
-    }
-    const auto others = plan_roll(view, options).refused;
-    options.allow_unavailable = false;
+// Waiting would never remove these blockers, and only a consent to the downtime does.
+std::vector<Blocker> lasting_blockers(const ClusterView& view, const RollOptions& options) {
+    const auto others = plan_roll(view, with_consent(options)).refused;
     auto blockers = plan_roll(view, options).refused;
     std::erase_if(blockers, [&](const Blocker& blocker) {
         return blocker.unknown || std::ranges::count(others, blocker.code, &Blocker::code) > 0;

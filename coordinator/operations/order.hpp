@@ -16,6 +16,7 @@
 #include "coordinator/plan/changes/broker_setting.hpp"
 #include "coordinator/plan/placement/partition_move.hpp"
 #include "coordinator/plan/placement/topic_limit.hpp"
+#include "coordinator/plan/stops/may_stop.hpp"
 
 namespace ballast::coordinator {
 
@@ -40,7 +41,7 @@ struct RestartOrder {
     std::string command_id;
     std::string incarnation;  // Only this JVM is stopped. If it is empty, none may be running.
     std::string reason;
-    bool allow_unavailable = false;
+    StopPolicy policy = {};              // The agent checks the restart again.
     std::string document;                // The new JVM starts with it, unless it is empty.
     agent_api::DynamicSettings dynamic;  // These are written to the metadata quorum first.
 };

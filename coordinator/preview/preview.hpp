@@ -16,6 +16,11 @@ using api::Preview;
 using api::PreviewTable;
 using Objection = api::PreviewRefusal;
 
+// A refused declaration holds up nothing else in its file.
+inline bool refuses_one_declaration(const Objection& objection) {
+    return objection.code == "DECLARATION_REFUSED";
+}
+
 // Adds the refusal once. The code NOTHING_TO_DO sets `changes_nothing` instead.
 void add_objection(Preview& preview, Objection objection);
 void add_objection(Preview& preview, const Error& error);

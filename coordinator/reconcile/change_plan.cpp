@@ -182,7 +182,7 @@ guard::Effects earlier_error_effects(const OperationBook& book, const ClusterVie
 Result<void> take_consent(const guard::Effects& effects, OperationRequest& request) {
     auto consent = request.consent;
     consent.is_session = request.is_session;
-    consent.unavailable = consent.unavailable || request.work.options.allow_unavailable;
+    consent.unavailable = consent.unavailable || request.work.options.policy.allow_unavailable;
     if (!request.parent.empty() &&
         !request.is_file) {  // The consent to an operation covers its stages.
         consent.client_errors = consent.lockout = consent.irreversible = true;

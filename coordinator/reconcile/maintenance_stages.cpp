@@ -6,6 +6,7 @@
 #include <ranges>
 
 #include "common/agent_api/stop_purpose.hpp"
+#include "common/base/advice.hpp"
 #include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/roles.hpp"
@@ -69,18 +70,16 @@ Decision wait_patiently(std::string code, std::string message) {
 
 // As for an eviction, each role is judged by itself.
 std::optional<Blocker> blocker_of_stop(const ClusterView& view, const std::string& node,
-                                       bool allow_unavailable) {
-    const auto ask = [&](bool allows) {
-        return may_stop(view, {&node, 1}, {.allow_unavailable = allows, .by_role = true});
-    };
-    const auto may = ask(allow_unavailable);
+                                       const StopPolicy& policy) {
+    const auto may = may_stop(view, {&node, 1}, policy.for_each_role());
     if (may.answer == Answer::yes) {
         return std::nullopt;
     }
     auto blocker = may.blockers.front();
-    if (ask(true).answer == Answer::yes) {
+    if (may_stop(view, {&node, 1}, policy.for_each_role().with_consent()).answer == Answer::yes) {
         blocker.code = kNeverSpared;
-        blocker.message += "; waiting does not change that, and --allow-unavailable accepts it";
+        blocker.message += fmt::format("; waiting does not change that, and {} accepts it",
+                                       flag_for(Risk::unavailable));
     }
     return blocker;
 }
@@ -160,7 +159,7 @@ Decision stop_own_nodes(const StageInput& input) {
                        : Decision::wait(silence.code, silence.message);
         }
         if (node->intent != "stopped") {
-            if (const auto why = blocker_of_stop(view, node->name, input.goal.allow_unavailable)) {
+            if (const auto why = blocker_of_stop(view, node->name, input.goal.policy)) {
                 return why->code == kNeverSpared ? Decision::halt(why->code, why->message)
                                                  : wait_or_undo(input, *why, of_brokers);
             }
@@ -379,19 +378,19 @@ std::string cancel_consequence(const Staged& staged) {
 }
 
 Result<Goal> maintenance_goal(const ClusterView& view, const std::string& host,
-                              const std::vector<std::string>& nodes, bool allow_unavailable) {
+                              const std::vector<std::string>& nodes, const StopPolicy& policy) {
     for (const auto& name : nodes) {
         const auto* const node = find_node(view, name);
         if (node != nullptr && is_fresh(view, node->heard) && node->intent == "stopped" &&
             node->incarnation.empty()) {
             continue;
         }
-        if (const auto why = blocker_of_stop(view, name, allow_unavailable)) {
+        if (const auto why = blocker_of_stop(view, name, policy)) {
             return fail(ErrorKind::refused, why->message,
                         why->code == kNeverSpared ? kNeverSpared : kCannotSpareYet);
         }
     }
-    return Goal{.allow_unavailable = allow_unavailable, .nodes = nodes, .host = host};
+    return Goal{.policy = policy, .nodes = nodes, .host = host};
 }
 
 Result<Goal> leftover_goal(const ClusterView& view, const OperationBook& book,
@@ -444,7 +443,9 @@ void repeat_maintenance(Operation& operation, const MaintenanceRepeat& repeat, W
     if (const auto earlier = std::exchange(operation.by, repeat.by); earlier != repeat.by) {
         operation.tell(now, fmt::format("{} has taken it over from {}", repeat.by, earlier));
     }
-    goal.allow_unavailable = goal.allow_unavailable || repeat.allow_unavailable;
+    if (repeat.consent.unavailable) {
+        goal.policy = StopPolicy::of(repeat.consent);
+    }
     // Nothing has watched the nodes during a pause.
     if (auto* const stage = operation.staged->current();
         stage != nullptr && !acts(operation.state)) {

@@ -27,7 +27,7 @@ inline constexpr const char* kCannotSpareYet = "CANNOT_SPARE_YET";
 
 // `nodes` are all nodes of the host. Errors: refused (kCannotSpareYet, NOT_SAFE).
 Result<Goal> maintenance_goal(const ClusterView& view, const std::string& host,
-                              const std::vector<std::string>& nodes, bool allow_unavailable);
+                              const std::vector<std::string>& nodes, const StopPolicy& policy);
 
 // Returns why a maintenance must wait for another host, whatever the partitions could spare.
 std::optional<std::string> other_host_in_the_way(const ClusterView& view, const OperationBook& book,
@@ -47,7 +47,7 @@ Result<Goal> leftover_goal(const ClusterView& view, const OperationBook& book,
 struct MaintenanceRepeat {
     std::string by;
     bool ends = false;
-    bool allow_unavailable = false;
+    guard::Consent consent = {};
 };
 // Applies a later command to an unfinished maintenance, before that is resumed.
 void repeat_maintenance(Operation& operation, const MaintenanceRepeat& repeat, WallTime now);

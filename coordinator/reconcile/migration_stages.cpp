@@ -8,7 +8,7 @@ namespace {
 Decision run_migration_phases(const StageInput& input) {
     OperationRequest request;
     request.work.kind = OperationKind::migrate;
-    request.work.options.allow_unavailable = input.goal.allow_unavailable;
+    request.work.options.policy = input.goal.policy;
     request.goal = parse_migration_goal(input.goal.step).value_or(MigrationGoal::kraft);
     request.progress_deadline = input.operation.progress_deadline;
     const bool finalizes = request.goal == MigrationGoal::finalize;

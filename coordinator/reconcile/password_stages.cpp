@@ -23,9 +23,7 @@ Decision load_password_file(const StageInput& input) {
         return found;
     }
     auto rolled =
-        run_child(input,
-                  {.work = {.options = {.nodes = found.items,
-                                        .allow_unavailable = input.goal.allow_unavailable}}},
+        run_child(input, {.work = {.options = {.nodes = found.items, .policy = input.goal.policy}}},
                   kBecomesSafe);
     return rolled.is_done()
                ? Decision::repeat(input.stage.name,

@@ -100,8 +100,7 @@ Decision restart_without_copy(const StageInput& input, const ReplacedReplica& re
             input.memory.outcome_of(kStartNewBroker) == nullptr) {
             return Decision::repeat(kChooseStage, "the leader has changed");
         }
-        const auto may =
-            may_stop(input.seen.view, goal.nodes, {.allow_unavailable = goal.allow_unavailable});
+        const auto may = may_stop(input.seen.view, goal.nodes, goal.policy);
         if (!is_stopped && may.answer != Answer::yes) {
             return Decision::wait(may.blockers.front().code, may.blockers.front().message);
         }
@@ -118,13 +117,11 @@ Decision restart_without_copy(const StageInput& input, const ReplacedReplica& re
             return requested;
         }
     }
-    return is_stopped
-               ? start_replaced_broker(input)
-               : run_child(input,
-                           {.work = {.kind = OperationKind::restart,
-                                     .options = {.nodes = goal.nodes,
-                                                 .max_parallel = 1,
-                                                 .allow_unavailable = goal.allow_unavailable}}});
+    return is_stopped ? start_replaced_broker(input)
+                      : run_child(input, {.work = {.kind = OperationKind::restart,
+                                                   .options = {.nodes = goal.nodes,
+                                                               .max_parallel = 1,
+                                                               .policy = goal.policy}}});
 }
 
 Decision await_new_copy(const StageInput& input, const ReplacedReplica& replica) {

@@ -46,7 +46,7 @@ Decision replace_pods(const StageInput& input) {
             return found.is_done() ? Decision::skip() : found;
         }
         roll.work.options.nodes = std::move(found.items);
-        roll.work.options.allow_unavailable = input.goal.allow_unavailable;
+        roll.work.options.policy = input.goal.policy;
     }
     return run_child(input, std::move(roll), kBecomesSafe);
 }

@@ -258,8 +258,7 @@ Decision apply_configuration(const StageInput& input) {
         return Decision::halt("STAGE_FAILED", "the configuration in the journal cannot be read");
     }
     OperationRequest request{
-        .work = {.kind = OperationKind::apply,
-                 .options = {.allow_unavailable = input.goal.allow_unavailable}},
+        .work = {.kind = OperationKind::apply, .options = {.policy = input.goal.policy}},
         .consent = {.effects = rest.accepted},
         .is_file = true,
         .rest = {.has_declarations = rest.has_declarations}};

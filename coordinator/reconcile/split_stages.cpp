@@ -56,8 +56,7 @@ Decision restart_until_none_is_found(const StageInput& input, std::string_view a
     constexpr std::chrono::minutes kRestart{10};
     constexpr std::chrono::minutes kSettles{2};
     OperationRequest roll;
-    roll.work.options = {.nodes = std::move(found.items),
-                         .allow_unavailable = input.goal.allow_unavailable};
+    roll.work.options = {.nodes = std::move(found.items), .policy = input.goal.policy};
     roll.progress_deadline = kRestart;
     return run_child(input, std::move(roll), kSettles);
 }
@@ -128,7 +127,7 @@ std::vector<const NodeView*> first_brokers(const ClusterView& view) {
 }
 
 Result<void> check_split_downtime(const Goal& goal, const ClusterView& view) {
-    const auto plan = plan_roll(view, {.role = RollRole::kafka, .allow_unavailable = true});
+    const auto plan = plan_roll(view, with_consent({.role = RollRole::kafka}));
     // The only voter can be spared once three more have joined it.
     auto reason = goal.replicas == 1 && brokers_with_votes(view).size() == 1
                       ? std::string("a quorum of two has no majority while one voter restarts")
@@ -137,7 +136,7 @@ Result<void> check_split_downtime(const Goal& goal, const ClusterView& view) {
     if (cost != plan.costs.end()) {
         reason = cost->message;
     }
-    if (goal.allow_unavailable || reason.empty()) {
+    if (goal.policy.allow_unavailable || reason.empty()) {
         return {};
     }
     return fail(ErrorKind::refused,
@@ -154,8 +153,7 @@ Result<void> check_split_may_begin(const Goal& goal, const ClusterView& view,
                     "the cluster can leave combined mode only after every host has joined the "
                     "coordinator; `ballast hosts` shows what is missing");
     }
-    if (const auto blockers = plan_roll(view, {.allow_unavailable = true}).refused;
-        !blockers.empty()) {
+    if (const auto blockers = plan_roll(view, with_consent({})).refused; !blockers.empty()) {
         return fail(ErrorKind::refused,
                     "leaving combined mode restarts every broker, but " + blockers.front().message,
                     std::ranges::any_of(blockers, &Blocker::unknown) ? "NOT_KNOWN" : "NOT_SAFE");

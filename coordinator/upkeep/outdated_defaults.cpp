@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 
+#include "common/base/advice.hpp"
 #include "common/base/collect.hpp"
 #include "common/base/text.hpp"
 
@@ -44,9 +45,9 @@ Notice outdated_notice(const std::vector<OutdatedDefaults::Node>& nodes, int fit
                 "topics and topics that clients create without a replication factor {}",
                 join(names, ", "), names.size() == 1 ? "s" : "", running, fitting,
                 running < fitting ? "can get too few replicas" : "may fail to be created"),
-            .next_step = fmt::format("ballast roll --node {} (add --allow-unavailable if the "
+            .next_step = fmt::format("ballast roll --node {} (add {} if the "
                                      "restart is refused and a short outage is acceptable)",
-                                     join(names, " --node "))};
+                                     join(names, " --node "), flag_for(Risk::unavailable))};
 }
 
 }  // namespace

@@ -134,7 +134,8 @@ Result<void> check_nodes_have_new_certificates(const AdminCluster& cluster,
                                                const Rotation& rotation,
                                                const Authorities& authorities) {
     TRY(const auto certificates, inspect_certificates(cluster));
-    const bool needs_answers = is_host_installation(cluster.folder) && !rotation.allow_unavailable;
+    const bool needs_answers =
+        is_host_installation(cluster.folder) && !rotation.policy.allow_unavailable;
     for (const auto& certificate : certificates) {
         if (std::ranges::count(cluster.nodes, certificate.whose, &NodeIdentity::name) == 0) {
             continue;

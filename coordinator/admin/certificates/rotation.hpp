@@ -10,6 +10,7 @@
 #include "coordinator/admin/admin_cluster.hpp"
 #include "coordinator/admin/certificates/served_certificates.hpp"
 #include "coordinator/pki/authorities.hpp"
+#include "coordinator/plan/stops/may_stop.hpp"
 #include "coordinator/state/cluster_site.hpp"
 
 namespace ballast {
@@ -17,7 +18,7 @@ namespace ballast {
 struct Rotation {
     std::optional<AuthorityStep> step = {};  // of a CA rotation; otherwise the nodes get new keys
     std::vector<std::string> nodes = {};     // empty for all
-    bool allow_unavailable = false;          // remove the old CA although a host is down
+    coordinator::StopPolicy policy = {};     // It can let the old CA go although a host is down.
 
     bool concerns(const std::string& node) const;
 };

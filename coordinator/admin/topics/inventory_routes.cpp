@@ -79,9 +79,9 @@ Result<void> match_groups(KafkaAdmin& kafka, Inventory& wanted, Inventory& prese
 Result<AdminAnswer> import_or_plan(const AdminCluster& cluster, const AdminRequest& request,
                                    bool applies) {
     const JsonView body(request.body);
-    TRY_VOID(
-        body.only({"inventory", "prune", "accept_loss", "accept_effects", "accept_irreversible",
-                   "accept_less_security", "allow_unavailable", "allow_lockout"}));
+    TRY_VOID(body.only({"inventory", "prune", "accept_effects", row_of(Risk::loss).member,
+                        row_of(Risk::irreversible).member, row_of(Risk::less_security).member,
+                        row_of(Risk::unavailable).member, row_of(Risk::lockout).member}));
     TRY_VOID(body.object("inventory"));
     TRY(auto wanted, coordinator::inventory_from_json(request.body["inventory"]));
     const auto host_warning = coordinator::null_host_warning(request.body["inventory"]);

@@ -206,8 +206,7 @@ Result<int> send_file(const FileQuestion& question, const Accepted& accepted, co
     const auto& scale = question.diff.scale->plan;
     // A scaling writes bundles before its request.
     auto obstacles = scale.is_set() ? *question.diff.preview : Preview();
-    std::erase_if(obstacles.refusals,
-                  [](const Objection& one) { return one.code == "DECLARATION_REFUSED"; });
+    std::erase_if(obstacles.refusals, refuses_one_declaration);
     TRY_VOID(check_not_refused(obstacles));
     std::optional<Result<api::FileResult>> result;
     DeclarationRounds declarations(terminal);

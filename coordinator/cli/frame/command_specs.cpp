@@ -92,12 +92,8 @@ OptionSpec dry_run() {
         .name = "dry-run", .value = flag(), .help = "Show what would change, and change nothing"};
 }
 
-OptionSpec allow_unavailable(std::string_view help) {
-    return {.name = "allow-unavailable",
-            .value = flag(),
-            .help = help.empty()
-                        ? "Also restart brokers with partitions that can never spare a replica"
-                        : help};
+OptionSpec risk_option(Risk risk, std::string_view help) {
+    return {.name = row_of(risk).flag, .value = flag(), .help = help};
 }
 
 ArgumentSpec any_nodes() {
@@ -120,7 +116,11 @@ namespace {
 std::vector<OptionSpec> operation_options(const OperationSpec& operation) {
     std::vector<OptionSpec> options;
     if (operation.restarts) {
-        options.push_back(allow_unavailable(operation.unavailable_help));
+        options.push_back(
+            risk_option(Risk::unavailable,
+                        operation.unavailable_help.empty()
+                            ? "Also restart brokers with partitions that can never spare a replica"
+                            : operation.unavailable_help));
     }
     if (operation.starts) {
         options.push_back({.name = "reason",
@@ -162,8 +162,7 @@ void add_shared_options(CommandSpec& command) {
         command.operation ? operation_options(*command.operation) : std::vector<OptionSpec>();
     for (const auto risk : command.risks) {
         if (std::ranges::count(shared, row_of(risk).flag, &OptionSpec::name) == 0) {
-            shared.push_back(
-                {.name = row_of(risk).flag, .value = flag(), .help = row_of(risk).help});
+            shared.push_back(risk_option(risk, row_of(risk).help));
         }
     }
     if (!command.confirms.empty()) {

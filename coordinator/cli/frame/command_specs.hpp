@@ -33,7 +33,7 @@ OptionSpec follow();
 OptionSpec level();
 ArgumentSpec any_nodes();
 OptionSpec dry_run();
-OptionSpec allow_unavailable(std::string_view help = {});
+OptionSpec risk_option(Risk risk, std::string_view help);
 OptionSpec restart_command();
 
 // Adds the options that follow from CommandSpec::operation and CommandSpec::confirms.

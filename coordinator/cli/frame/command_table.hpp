@@ -81,12 +81,12 @@ enum class Waits : std::uint8_t {
 };
 
 // How a command treats its operation. Its shared options follow from this: --wait, --no-wait and
-// --timeout always, and --reason, --dry-run and --allow-unavailable as noted.
+// --timeout always, and the others as noted.
 struct OperationSpec {
     Waits waits = Waits::on_request;
     bool starts = true;     // It starts the operation instead of steering one, and takes --reason.
     bool plans = false;     // It takes --dry-run.
-    bool restarts = false;  // It takes --allow-unavailable.
+    bool restarts = false;  // It takes the flag of Risk::unavailable.
     std::string_view timeout = {};  // This is the default; without one, there is no limit.
     // These replace the usual help texts.
     std::string_view timeout_help = {};

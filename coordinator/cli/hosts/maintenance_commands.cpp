@@ -12,6 +12,7 @@
 #include "common/base/units.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/operations/run_change.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/host/client/interrupt_wait.hpp"
@@ -127,7 +128,7 @@ Result<void> await_maintenance(const MaintenanceClient& client, const Reader& re
     terminal.result()["other_clusters"] = text_array(client.other_clusters);
     api::MaintenanceRequest body{.action = starts ? "start" : "end"};
     if (starts) {
-        body.allow_unavailable = read.flag("allow-unavailable");
+        body = granted(body, {}, read);
         body.reason = read.text("reason").value_or("");
     }
     InterruptWait interrupt;

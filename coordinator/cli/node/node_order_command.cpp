@@ -27,43 +27,34 @@
 namespace ballast::cli {
 namespace {
 
-struct NodeOrderOptions {
-    std::string verb;  // stop, start, restart, hold or release
-    std::vector<std::string> nodes;
-    std::string reason;
-    std::optional<std::chrono::milliseconds> force_after;
-    bool wait = true;
-    std::chrono::milliseconds timeout{0};
-    bool force = false;
-    bool allow_unavailable = false;
-};
-
 // What the single values do not tell.
-std::optional<UsageError> usage_problem(const NodeOrderOptions& options) {
-    const std::string path = "node " + options.verb;
-    if (options.force_after && (*options.force_after < std::chrono::seconds(1) ||
-                                *options.force_after > std::chrono::hours(24))) {
+std::optional<UsageError> usage_problem(const Reader& read) {
+    const std::string path(read.path());
+    const auto force_after = read.duration("force-after");
+    if (read.flag("force-after") &&
+        (force_after < std::chrono::seconds(1) || force_after > std::chrono::hours(24))) {
         return UsageError{path, "--force-after must be from 1s to 24h", {}};
     }
-    if (utf8_length(options.reason) > agent_api::kLongestReason) {
+    if (utf8_length(read.text("reason").value_or("")) > agent_api::kLongestReason) {
         return UsageError{
             path,
             fmt::format("--reason can have at most {} characters", agent_api::kLongestReason),
             {}};
     }
-    if (!options.wait && options.verb == "restart" && options.nodes.size() > 1) {
+    if (read.flag("no-wait") && path == "node restart" && read.all_arguments().size() > 1) {
         return UsageError{path, "a restart of several nodes must wait for each node in turn",
                           "omit --no-wait, or specify a single node"};
     }
     return std::nullopt;
 }
 
-std::optional<int> restart_by_coordinator(const OrderRequest& request,
+std::optional<int> restart_by_coordinator(const OrderRequest& request, const Reader& read,
                                           const std::vector<NodeIdentity>& nodes,
                                           const ClusterChoice& choice, Terminal& terminal) {
-    const auto body = api::write(api::RestartRequest{.nodes = to_vector(nodes, &NodeIdentity::name),
-                                                     .allow_unavailable = request.allow_unavailable,
-                                                     .reason = request.reason});
+    const auto body =
+        api::write(granted(api::RestartRequest{.nodes = to_vector(nodes, &NodeIdentity::name),
+                                               .reason = request.reason},
+                           {}, read));
     const auto line = [&](const std::string& name, SteadyTime::duration took) {
         record_node(terminal,
                     {.name = name, .state = node_state::kServing, .message = "restarted"});
@@ -78,7 +69,7 @@ std::optional<int> restart_by_coordinator(const OrderRequest& request,
 
 // The sick nodes come first, because the healthy ones may not be safe to stop without them.
 int restart_several(const OrderPorts& ports, OrderRequest request, std::vector<NodeIdentity> nodes,
-                    const ClusterChoice& choice) {
+                    const Reader& read, const ClusterChoice& choice) {
     const auto began = ports.clock.steady();
     if (const int code = restart_sick_nodes(ports, request, nodes);
         code != kExitDone || nodes.empty()) {
@@ -88,38 +79,8 @@ int restart_several(const OrderPorts& ports, OrderRequest request, std::vector<N
     // An operation neither kills a JVM nor skips a check.
     const auto code = request.force || request.force_after
                           ? std::nullopt
-                          : restart_by_coordinator(request, nodes, choice, ports.terminal);
+                          : restart_by_coordinator(request, read, nodes, choice, ports.terminal);
     return code ? *code : give_orders(ports, request, nodes);
-}
-
-Result<int> run_node_order(const NodeOrderOptions& options, const ClusterChoice& choice,
-                           Terminal& terminal) {
-    if (const auto problem = usage_problem(options)) {
-        return report_usage(terminal, *problem);
-    }
-    TRY(const auto chosen, find_nodes(choice, options.nodes));
-    TRY(const auto agents, agents_of(chosen.folder));
-    const SystemClock clock;
-    InterruptWait interrupts;
-    // The parser takes no other verb.
-    OrderRequest request{.verb = agent_api::parse_verb(options.verb).value(),
-                         .reason = options.reason,
-                         .force_after = {},
-                         .wait = options.wait,
-                         .timeout = options.timeout,
-                         .force = options.force,
-                         .allow_unavailable = options.allow_unavailable,
-                         .waits_for_turn = options.verb == "restart" && chosen.nodes.size() > 1};
-    if (options.force_after) {
-        request.force_after = std::chrono::ceil<std::chrono::seconds>(*options.force_after);
-    }
-    const OrderPorts ports{.agents = agents,
-                           .clock = clock,
-                           .terminal = terminal,
-                           .pause = [&](auto time) { return interrupts.wait(time); },
-                           .judge_stop = make_stop_judge(choice, chosen.folder, agents)};
-    return request.waits_for_turn ? restart_several(ports, request, chosen.nodes, choice)
-                                  : give_orders(ports, request, chosen.nodes);
 }
 
 Result<int> preview_node_order(const Reader& read, const ClusterChoice& choice,
@@ -143,17 +104,33 @@ Result<int> run_node_order_command(const Reader& read, const ClusterChoice& choi
     if (read.flag("dry-run")) {
         return preview_node_order(read, choice, terminal);
     }
-    const auto force_after = read.duration("force-after");
-    const NodeOrderOptions options{
-        .verb = std::string(split(read.path(), ' ').back()),
-        .nodes = read.all_arguments(),
+    if (const auto problem = usage_problem(read)) {
+        return report_usage(terminal, *problem);
+    }
+    TRY(const auto chosen, find_nodes(choice, read.all_arguments()));
+    TRY(const auto agents, agents_of(chosen.folder));
+    const SystemClock clock;
+    InterruptWait interrupts;
+    // The parser takes no other verb.
+    OrderRequest request{
+        .verb = agent_api::parse_verb(split(read.path(), ' ').back()).value(),
         .reason = read.text("reason").value_or(""),
-        .force_after = read.flag("force-after") ? std::optional(force_after) : std::nullopt,
+        .force_after = {},
         .wait = !read.flag("no-wait"),
         .timeout = read.duration("timeout"),
         .force = read.flag("force"),
-        .allow_unavailable = read.flag("allow-unavailable")};
-    return run_node_order(options, choice, terminal);
+        .policy = coordinator::StopPolicy::of(read_consent(read)),
+        .waits_for_turn = read.path() == "node restart" && chosen.nodes.size() > 1};
+    if (read.flag("force-after")) {
+        request.force_after = std::chrono::ceil<std::chrono::seconds>(read.duration("force-after"));
+    }
+    const OrderPorts ports{.agents = agents,
+                           .clock = clock,
+                           .terminal = terminal,
+                           .pause = [&](auto time) { return interrupts.wait(time); },
+                           .judge_stop = make_stop_judge(choice, chosen.folder, agents)};
+    return request.waits_for_turn ? restart_several(ports, request, chosen.nodes, read, choice)
+                                  : give_orders(ports, request, chosen.nodes);
 }
 
 OptionSpec force_after_option() {

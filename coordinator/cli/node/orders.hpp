@@ -23,7 +23,7 @@ struct OrderRequest {
     bool wait = true;
     std::chrono::milliseconds timeout{0};  // for all the nodes together; of an upgrade, for each
     bool force = false;                    // A stop or restart is not checked.
-    bool allow_unavailable = false;
+    coordinator::StopPolicy policy = {};
     bool waits_for_turn = false;  // It waits until the stop is safe, instead of being refused.
     // These two describe the new agent of an upgrade. The path is one on the nodes' hosts.
     std::string binary = {};

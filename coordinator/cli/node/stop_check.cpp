@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "common/agent_api/stop_purpose.hpp"
+#include "common/base/advice.hpp"
 #include "common/base/display_width.hpp"
 #include "common/base/text.hpp"
 #include "common/http/server.hpp"
@@ -50,7 +51,7 @@ StopRefusal refusal_of(const Result<StopVerdict>& verdict, const coordinator::St
     return {{is_unknown ? ErrorKind::unreachable : ErrorKind::refused, message,
              is_unknown ? "NOT_KNOWN" : "NOT_SAFE"},
             verdict->is_excusable
-                ? "pass --allow-unavailable to accept that downtime"
+                ? fmt::format("pass {} to accept that downtime", flag_for(Risk::unavailable))
                 : "resolve this with the help of `ballast health`, or pass --force to accept the "
                   "risk of an outage"};
 }
@@ -76,7 +77,7 @@ std::optional<StopRefusal> check_stop(const OrderPorts& ports, const OrderReques
     constexpr std::chrono::seconds kSettles{15};
     constexpr std::chrono::milliseconds kAskAgain{500};
     coordinator::StopRequest stop{.restarts = request.verb == Verb::restart,
-                                  .allow_unavailable = request.allow_unavailable};
+                                  .policy = request.policy};
     for (const auto& report : reports) {
         // The agent itself refuses to touch a node that is on hold.
         if (report.pid != 0 && !report.on_hold) {

@@ -75,10 +75,10 @@ class OwnView {
 
 Result<StopVerdict> reserve_at_coordinator(const ClusterFolder& folder,
                                            const StopRequest& request) {
-    Json::Value body;
-    body["nodes"] = text_array(request.nodes);
-    body["restart"] = request.restarts;
-    body["allow_unavailable"] = request.allow_unavailable;
+    const auto body = api::write(
+        api::StopReservationRequest{.nodes = request.nodes,
+                                    .restart = request.restarts,
+                                    .allow_unavailable = request.policy.allow_unavailable});
     TRY(const auto server, find_coordinator(folder));
     const auto answer = ask_coordinator(
         server, {.method = "POST", .target = "/v1/stop-reservations", .body = to_json(body)});

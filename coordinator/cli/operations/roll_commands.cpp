@@ -144,8 +144,8 @@ CommandSpec plan_roll_spec() {
                 "last. ZooKeeper servers restart one at a time, the leader last, and never "
                 "together with brokers. Nodes that cannot be restarted safely are listed with the "
                 "affected partitions.",
-            .options = with_roll_options(
-                {allow_unavailable(kRollUnavailableHelp), output({"text", "json", "yaml"})}),
+            .options = with_roll_options({risk_option(Risk::unavailable, kRollUnavailableHelp),
+                                          output({"text", "json", "yaml"})}),
             .examples = {{"ballast plan roll", "Plan a restart of all nodes"},
                          {"ballast plan roll --role kafka --max-parallel 1",
                           "Plan a restart of the brokers, one at a time"},

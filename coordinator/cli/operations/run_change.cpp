@@ -15,11 +15,11 @@
 namespace ballast::cli {
 namespace {
 
+// Unless --yes would do, the code is that of the first risk.
 Error missing_consents(const guard::Effects& open) {
-    auto error = guard::check_risks(open, {}).error();
-    error.message.insert(0, "not confirmed: nothing was changed, because ");
-    if (guard::unconfirmed(open, {.irreversible = true}).empty()) {
-        error.code = "NOT_CONFIRMED";
+    auto error = guard::check_consent(open, {}).error();
+    if (!guard::unconfirmed(open, {.irreversible = true}).empty()) {
+        error.code = guard::check_risks(open, {}).error().code;
     }
     return error;
 }
@@ -94,7 +94,7 @@ Result<int> run_change(const Review& review, const Reader& read, Terminal& termi
             if (risk != Risk::none && std::ranges::count(shown.warnings, one.message) == 0) {
                 shown.warnings.push_back(one.message);
             }
-        } else if (is_dry_run || one.code != "DECLARATION_REFUSED") {  // It holds up no other one.
+        } else if (is_dry_run || !refuses_one_declaration(one)) {
             shown.refusals.push_back(one);
         }
     }

@@ -22,7 +22,6 @@ struct UpOptions {
     std::filesystem::path kafka_home;   // empty: see find_kafka_home()
     std::filesystem::path java_home;    // empty: see find_java()
     bool archive = true;                // make class-data archives where they are missing
-    bool allow_unavailable = false;     // of JVMs without a ballast-init: restart them all the same
     std::chrono::milliseconds timeout = std::chrono::minutes(10);
     int against = 0;  // the revision that a change is based on; 0: see the file's first line
     guard::Consent confirmed = {};

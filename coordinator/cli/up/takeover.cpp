@@ -105,7 +105,7 @@ int take_over_lost_nodes(const TakeoverInput& input) {
     LostNodesHere nodes(input, lost);
     const auto left =
         take_over(order_of(lost, nodes.ask("/v1/cluster")), nodes,
-                  {.allow_unavailable = input.allow_unavailable,
+                  {.consent = input.consent,
                    .patience = answers ? kTakeoverPatience : std::chrono::milliseconds{0}},
                   input.clock);
     if (!left) {

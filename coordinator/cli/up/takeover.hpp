@@ -7,6 +7,7 @@
 #include "coordinator/cli/output/terminal.hpp"
 #include "coordinator/cli/up/cluster_start.hpp"
 #include "coordinator/cli/up/readiness_wait.hpp"
+#include "coordinator/guard/effect.hpp"
 
 namespace ballast::cli {
 
@@ -15,7 +16,7 @@ struct TakeoverInput {
     Processes& processes;
     const Clock& clock;
     Terminal& terminal;
-    bool allow_unavailable = false;
+    const guard::Consent& consent;
     std::function<bool()> broken_off;
     // Until these nodes are ready, as `up` waits for the others.
     std::function<WaitResult(std::vector<WaitedNode>)> wait;

@@ -333,7 +333,7 @@ int Up::take_over() {
          .processes = processes_,
          .clock = clock_,
          .terminal = terminal_,
-         .allow_unavailable = options_.allow_unavailable,
+         .consent = options_.confirmed,
          .broken_off = [this] { return broken_off(); },
          .wait = [this](std::vector<WaitedNode> nodes) { return wait_for(std::move(nodes)); }});
 }

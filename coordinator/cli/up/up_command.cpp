@@ -23,7 +23,7 @@ int run_up_command(const Reader& read, const ClusterChoice& /*choice*/, Terminal
                    .kafka_home = read.text("kafka-home").value_or(""),
                    .java_home = read.text("java-home").value_or(""),
                    .archive = !read.flag("no-archive"),
-                   .allow_unavailable = read.flag("allow-unavailable"),
+
                    .timeout = read.duration("timeout"),
                    .against = read.integer("against").value_or(0),
                    .confirmed = read_consent(read),
@@ -91,7 +91,8 @@ CommandSpec up_spec() {
               .value = flag(),
               .help =
                   "Do not create CDS archives; each JVM then starts about a second more slowly"},
-             allow_unavailable(
+             risk_option(
+                 Risk::unavailable,
                  "Restart JVMs whose ballast-init has exited, even if that makes partitions "
                  "or a single ZooKeeper server unavailable, or if the impact is unknown"),
              {.name = "allow-downgrade",

@@ -227,10 +227,11 @@ std::expected<RollPlan, Refusal> plan_turns(const OperationRequest& request,
                       request.work.kind == OperationKind::drain
                           ? "these nodes cannot be drained"
                           : "not every node can be restarted safely in the current cluster state");
-        auto allowing = request.work.options;
-        if (!std::exchange(allowing.allow_unavailable, true) &&
-            row_of(request.work.kind).plan(view, allowing).refused.empty()) {
-            told.error.advice = "{allow_unavailable} accepts this downtime";
+        if (row_of(request.work.kind)
+                .plan(view, with_consent(request.work.options))
+                .refused.empty()) {
+            told.error.advice =
+                fmt::format("{{{}}} accepts this downtime", row_of(Risk::unavailable).member);
         }
         told.blockers = plan.refused;
         return std::unexpected(std::move(told));

@@ -61,8 +61,8 @@ Result<RollOptions> read_roll_options(const Json::Value& object) {
         return wrong(fmt::format("/nodes: must have at most {} entries", kMostNodes));
     }
     TRY(options.max_parallel, read_max_parallel(object));
-    TRY(options.spare, read_spare(object));
-    TRY(options.allow_unavailable, view.boolean_or("allow_unavailable", false));
+    TRY(options.policy.spare, read_spare(object));
+    TRY(options.policy.allow_unavailable, view.boolean_or("allow_unavailable", false));
     TRY(options.allow_client_errors, view.boolean_or("allow_client_errors", false));
     TRY(options.kafka_version, view.string_or("kafka_version", ""));
     return options;
@@ -73,8 +73,8 @@ void put_roll_options(const RollOptions& options, Json::Value& object) {
     object["nodes"] = json_array(options.nodes);
     object["max_parallel"] =
         options.max_parallel ? Json::Value(*options.max_parallel) : Json::Value("auto");
-    object["spare"] = options.spare;
-    object["allow_unavailable"] = options.allow_unavailable;
+    object["spare"] = options.policy.spare;
+    object["allow_unavailable"] = options.policy.allow_unavailable;
     if (options.allow_client_errors) {
         object["allow_client_errors"] = true;
     }

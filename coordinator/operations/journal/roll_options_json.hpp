@@ -1,4 +1,4 @@
-// What a roll is asked to do, as JSON: {"role","nodes","max_parallel","spare","allow_unavailable"}.
+// What a roll is asked to do, as the members of a request and of the journal.
 // The same in requests, answers and the journal.
 #pragma once
 

@@ -64,7 +64,7 @@ Result<Goal> read_goal(const Json::Value& operation) {
     TRY(goal.throttle, view.integer_or("throttle", 0));
     TRY(goal.step, view.string_or("step", ""));
     TRY(goal.configures, view.boolean_or("configures", false));
-    TRY(goal.allow_unavailable, view.boolean_or("allow_unavailable", false));
+    TRY(goal.policy.allow_unavailable, view.boolean_or("allow_unavailable", false));
     TRY(goal.nodes, view.strings("nodes"));
     TRY(goal.also_lost, view.strings("also_lost"));
     TRY(goal.accepted_loss, view.strings("accepted_loss"));
@@ -135,7 +135,7 @@ Json::Value to_json_value(const Goal& goal) {
     out["rebalance"] = goal.rebalance;
     out["throttle"] = Json::Int64{goal.throttle};
     out["step"] = goal.step;
-    out["allow_unavailable"] = goal.allow_unavailable;
+    out["allow_unavailable"] = goal.policy.allow_unavailable;
     if (goal.configures) {
         out["configures"] = true;
     }

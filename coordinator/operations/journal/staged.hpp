@@ -14,6 +14,7 @@
 #include "common/base/result.hpp"
 #include "common/cluster/node_identity.hpp"
 #include "common/document/document.hpp"
+#include "coordinator/plan/stops/may_stop.hpp"
 
 namespace ballast::coordinator {
 
@@ -50,7 +51,7 @@ struct Goal {
     bool rebalance = true;                          // move replicas to the joining brokers
     std::int64_t throttle = 0;                      // bytes per second; 0 is automatic
     std::string step = {};                          // of a migration or a CA rotation
-    bool allow_unavailable = false;
+    StopPolicy policy = {};  // of all stops and restarts; only the consent in it is journaled
     std::vector<std::string> nodes = {};          // that are replaced or get new certificates
     std::vector<std::string> also_lost = {};      // brokers whose offline replicas will not return
     std::vector<std::string> accepted_loss = {};  // partitions that may lose records

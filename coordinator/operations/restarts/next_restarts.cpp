@@ -27,7 +27,7 @@ constexpr std::chrono::seconds kPasses{30};  // what an agent tells for less may
 RollPlan plan_rest(const Operation& operation, const ClusterView& view, RollRole role) {
     auto options = operation.work.options;
     options.role = role;
-    options.has_new_configuration = stop_policy(operation).has_new_configuration;
+    options.policy = stop_policy(operation);
     options.nodes.clear();
     for (const auto& node : operation.nodes) {
         if (node.turn == Turn::waiting && is_of(node.role, role)) {
@@ -220,9 +220,9 @@ bool waits_for_clients(Operation& operation, const RestartParts& parts, bool may
 }
 
 StopPolicy stop_policy(const Operation& operation) {
-    return {.spare = operation.work.options.spare,
-            .allow_unavailable = operation.work.options.allow_unavailable,
-            .has_new_configuration = operation.work.kind == OperationKind::apply};
+    auto policy = operation.work.options.policy;
+    policy.has_new_configuration = operation.work.kind == OperationKind::apply;
+    return policy;
 }
 
 bool can_restart_the_rest(const Operation& operation, const ClusterView& view) {

@@ -176,7 +176,7 @@ class Follower {
             give_up(node, watch, words);
             return NodePhase::catching_up;
         }
-        if (loading != nullptr && !(is_stuck && operation_.work.options.allow_unavailable)) {
+        if (loading != nullptr && !(is_stuck && operation_.work.options.policy.allow_unavailable)) {
             const auto words = node.name + " has not loaded the index of tiered storage yet";
             wait(agent_api::kRemoteIndexLoading, node, words);
             give_up(node, watch, words);

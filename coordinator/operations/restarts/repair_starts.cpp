@@ -35,7 +35,7 @@ RestartOrder restart_order(const Operation& operation, const OperationNode& node
         .command_id = node.command_id,
         .incarnation = node.incarnation,
         .reason = operation.id + (operation.reason.empty() ? "" : ": " + operation.reason),
-        .allow_unavailable = operation.work.options.allow_unavailable,
+        .policy = operation.work.options.policy,
         .document = document.text};
     if (document.rollout.is_repair && node.role == Role::kafka) {
         order.dynamic = cluster_wide(document.settings);

@@ -209,7 +209,7 @@ agent_api::Command to_command(const ClaimOrder& order, std::uint64_t epoch) {
 agent_api::Command to_command(const RestartOrder& order, std::uint64_t epoch, WallTime decided) {
     auto command = expiring_command(Verb::restart, order.command_id, order.reason, epoch, decided);
     command.expected_incarnation = order.incarnation;
-    command.allow_unavailable = order.allow_unavailable;
+    command.allow_unavailable = order.policy.allow_unavailable;
     return command;
 }
 

@@ -45,7 +45,7 @@ std::string state_in_words(const NodeView& node) {
 RollPlan plan_apply(const ClusterView& view, const RollOptions& options) {
     constexpr std::chrono::seconds kOneRestart{20};
     auto changing = options;
-    changing.has_new_configuration = true;
+    changing.policy.has_new_configuration = true;
     auto plan = plan_roll(view, changing);
     Batch failing;
     Batch others;
@@ -64,9 +64,9 @@ RollPlan plan_apply(const ClusterView& view, const RollOptions& options) {
                               std::ranges::all_of(plan.refused, [](const Blocker& blocker) {
                                   return blocker.code == agent_api::kRemoteIndexLoading;
                               }));
-    // A missing --allow-unavailable has nothing to do with a crash.
-    changing.allow_unavailable = true;
-    if (!is_repair || (failing.nodes.empty() && plan_roll(view, changing).refused.empty())) {
+    // A missing consent to the downtime has nothing to do with a crash.
+    if (!is_repair ||
+        (failing.nodes.empty() && plan_roll(view, with_consent(changing)).refused.empty())) {
         return plan;
     }
     return {.batches = {std::move(failing), std::move(others)},

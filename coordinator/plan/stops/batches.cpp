@@ -114,14 +114,14 @@ class Planner {
                                   .in_sync = spare.in_sync,
                                   .count = static_cast<std::uint8_t>(partition.replicas.size())};
             const bool excused =
-                input_.allow_unavailable &&
+                input_.policy.allow_unavailable &&
                 never_spares(partition, input_.min_isr.least(partition).value_or(1));
             // Each broker may stop alone, be it that the minimum is its own and goes with it.
             partitions_[place].budget = static_cast<std::int8_t>(
                 partition.replicas.size() == 1 && excused
                     ? kNoLimit
                     : std::max(1, excused ? std::popcount(spare.in_sync) - 1
-                                          : may_be_down(spare, input_.spare)));
+                                          : may_be_down(spare, input_.policy.spare)));
             if (partition.leader >= 0) {
                 partitions_[place].leader = static_cast<std::int8_t>(partition.leader);
                 partitions_[place].home = partitions_[place].leader;

@@ -9,6 +9,7 @@
 
 #include "coordinator/model/partition_table.hpp"
 #include "coordinator/plan/min_isr.hpp"
+#include "coordinator/plan/stops/may_stop.hpp"
 #include "coordinator/plan/stops/partition_rule.hpp"
 
 namespace ballast::coordinator {
@@ -22,10 +23,8 @@ struct BatchInput {
     std::vector<std::string> racks;         // by BrokerIndex; empty texts: none
     std::optional<BrokerIndex> controller;  // in the last batch, whichever fits
     BrokerSet voters = {};                  // controllers without ZooKeeper: one in a batch
-    int spare = 0;
+    StopPolicy policy = {};
     std::size_t max_parallel = SIZE_MAX;
-    // Partitions that can never spare a replica are no reason.
-    bool allow_unavailable = false;
     // With more than one broker down no survivor may lead more than so many times the mean.
     double most_leaders = 2.5;
 };

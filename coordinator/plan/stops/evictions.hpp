@@ -8,7 +8,7 @@ namespace ballast::coordinator {
 
 // A node that is evicted must go even if some partition can never spare a replica, and each role
 // is judged by itself: a drained host may hold a broker and a member of the quorum.
-inline constexpr StopPolicy kEvictionPolicy{.allow_unavailable = true, .by_role = true};
+inline constexpr auto kEvictionPolicy = StopPolicy{.by_role = true}.with_consent();
 
 // How many nodes of this role may be unavailable: 1 or 0. The platform chooses the node, so 1 means
 // that any node can be spared, or that one is down, will stay down, and is not needed.

@@ -30,8 +30,7 @@ StopHarm harm_of(const PartitionTable& table, const MinIsr& min_isr, const Broke
         }
         const auto code = harm_to(partition, min_isr, stopped, alive, policy.spare);
         if (!code.empty()) {
-            const bool excused = policy.allow_unavailable && is_excusable(code);
-            (excused ? harm.allowed : harm.forbidden).add(code, table, place);
+            (policy.excuses(code) ? harm.allowed : harm.forbidden).add(code, table, place);
         }
     }
     return harm;
@@ -83,6 +82,10 @@ MayStop may_stop_brokers(const ClusterView& view, const std::vector<const NodeVi
 }
 
 }  // namespace
+
+bool StopPolicy::excuses(std::string_view code) const {
+    return allow_unavailable && is_excusable(code);
+}
 
 MayStop conclude(MayStop result) {
     result.answer = result.blockers.empty()                                   ? Answer::yes

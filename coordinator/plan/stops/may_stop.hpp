@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "coordinator/guard/effect.hpp"
 #include "coordinator/model/cluster_view.hpp"
 #include "coordinator/plan/finding.hpp"
 
@@ -25,6 +26,25 @@ struct StopPolicy {
     bool by_role = false;
     // The agent checks the next start with that configuration, so the present one does not count.
     bool has_new_configuration = false;
+
+    // The only way from a user's consent to the stop rule.
+    static StopPolicy of(const guard::Consent& consent) {
+        return {.allow_unavailable = consent.unavailable};
+    }
+    // Judges as if the downtime were accepted.
+    constexpr StopPolicy with_consent() const {
+        auto policy = *this;
+        policy.allow_unavailable = true;
+        return policy;
+    }
+    StopPolicy for_each_role() const {
+        auto policy = *this;
+        policy.by_role = true;
+        return policy;
+    }
+    // Whether a blocker with this code is only a cost.
+    bool excuses(std::string_view code) const;
+    bool operator==(const StopPolicy&) const = default;
 };
 
 struct MayStop {

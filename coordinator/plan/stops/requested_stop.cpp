@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/base/advice.hpp"
 #include "coordinator/model/recent_time.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
@@ -78,7 +79,8 @@ bool has_node_just_started(const ClusterView& view) {
 
 void add_consent(const StopVerdict& verdict, std::size_t command_end, std::string& advice) {
     const auto& harm = verdict.stop.blockers.front().message;
-    advice.insert(command_end, verdict.is_excusable ? " --allow-unavailable" : " --force");
+    advice.insert(command_end,
+                  " " + (verdict.is_excusable ? flag_for(Risk::unavailable) : "--force"));
     advice = verdict.is_excusable
                  ? fmt::format("{}. That means downtime, because {}", advice, harm)
                  : fmt::format(
@@ -136,18 +138,17 @@ StopVerdict judge_requested_stop(const ClusterView& view, const StopRequest& req
                             frees_clients(view, *find_node(view, serving.front())))) {
         return {.stop = conclude({.nodes = request.nodes}), .is_harmless = true};
     }
-    const auto judge = [&](bool allow_unavailable) {
-        const StopPolicy policy{.allow_unavailable = allow_unavailable};
+    const auto judge = [&](const StopPolicy& policy) {
         if (!only_votes) {
             return may_stop(assumed, serving, policy);
         }
         auto quorum = may_stop_controllers(assumed, serving, policy);
         return conclude({.blockers = std::move(quorum.blockers), .costs = std::move(quorum.costs)});
     };
-    StopVerdict verdict{.stop = judge(request.allow_unavailable)};
+    StopVerdict verdict{.stop = judge(request.policy)};
     verdict.stop.nodes = request.nodes;
     if (verdict.stop.answer != Answer::yes) {
-        verdict.is_excusable = !request.allow_unavailable && judge(true).answer == Answer::yes;
+        verdict.is_excusable = judge(request.policy.with_consent()).answer == Answer::yes;
         verdict.is_settling =
             !verdict.is_excusable && (verdict.stop.answer == Answer::unknown ||
                                       (serving.size() == 1 && has_node_just_started(view)));

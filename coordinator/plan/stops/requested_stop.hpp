@@ -13,14 +13,14 @@ namespace ballast::coordinator {
 struct StopRequest {
     std::vector<std::string> nodes;
     bool restarts = false;
-    bool allow_unavailable = false;
+    StopPolicy policy = {};
 };
 
 struct StopVerdict {
     MayStop stop;
     // The nodes serve nobody, or their stop frees the clients of a hung or slow disk.
     bool is_harmless = false;
-    // `allow_unavailable` would turn the answer into a yes.
+    // A consent to the downtime would turn the answer into a yes.
     bool is_excusable = false;
     // The answer may become a yes by itself within seconds.
     bool is_settling = false;

@@ -40,17 +40,17 @@ SingleHarm single_harm(const PartitionTable& table, const MinIsr& min_isr, const
         const auto partition = table.at(place);
         const auto minimum = min_isr.most(partition);
         const bool spares =
-            minimum && may_be_down(spare_of(partition, *minimum, alive), options.spare) > 0;
+            minimum && may_be_down(spare_of(partition, *minimum, alive), options.policy.spare) > 0;
         for (const auto broker : partition.replicas) {
             ++harm.replicas[broker];
             if (spares) {
                 continue;
             }
             stopped[broker] = true;
-            const auto code = harm_to(partition, min_isr, stopped, alive, options.spare);
+            const auto code = harm_to(partition, min_isr, stopped, alive, options.policy.spare);
             stopped[broker] = false;
             if (!code.empty()) {
-                const bool excused = options.allow_unavailable && is_excusable(code);
+                const bool excused = options.policy.excuses(code);
                 (excused ? harm.allowed : harm.forbidden)[broker].add(code, table, place);
             }
         }
@@ -136,10 +136,6 @@ class Roll {
         }
     }
 
-    StopPolicy policy() const {
-        return {.spare = options_.spare, .allow_unavailable = options_.allow_unavailable};
-    }
-
     // True, and all told, where something forbids it.
     bool refuse(const NodeView& node, std::vector<Blocker> blockers) {
         const bool refused = !blockers.empty();
@@ -161,8 +157,8 @@ class Roll {
         std::ranges::sort(servers_, {},
                           [&](const auto* node) { return std::pair(leads(node), node->id); });
         for (const auto* node : servers_) {
-            auto stop = may_stop_server(view_, *node, of_brokers, policy());
-            auto blockers = node_blockers(view_, *node, options_.has_new_configuration);
+            auto stop = may_stop_server(view_, *node, of_brokers, options_.policy);
+            auto blockers = node_blockers(view_, *node, options_.policy.has_new_configuration);
             std::ranges::move(stop.blockers, std::back_inserter(blockers));
             if (refuse(*node, std::move(blockers))) {
                 continue;
@@ -198,12 +194,12 @@ class Roll {
         const auto& table = view_.kafka.partitions;
         Ready ready;
         for (const auto* node : brokers_) {
-            auto blockers = node_blockers(view_, *node, options_.has_new_configuration);
+            auto blockers = node_blockers(view_, *node, options_.policy.has_new_configuration);
             std::ranges::copy_if(common, std::back_inserter(blockers), [&](const Blocker& blocker) {
                 return blocker.node != node->name;  // its own restart may mend that
             });
             std::ranges::move(remote_index_blockers(view_, *node), std::back_inserter(blockers));
-            auto stop = may_stop_controllers(view_, {&node->name, 1}, policy());
+            auto stop = may_stop_controllers(view_, {&node->name, 1}, options_.policy);
             std::ranges::move(stop.blockers, std::back_inserter(blockers));
             const auto broker = table.find_broker(node->id);
             if (broker) {
@@ -249,9 +245,8 @@ class Roll {
                                            .racks = racks(),
                                            .controller = controller,
                                            .voters = voters(),
-                                           .spare = options_.spare,
-                                           .max_parallel = together,
-                                           .allow_unavailable = options_.allow_unavailable});
+                                           .policy = options_.policy,
+                                           .max_parallel = together});
         for (const auto& brokers : batches) {
             Batch batch;
             std::size_t largest = 0;
@@ -277,8 +272,9 @@ class Roll {
 
     std::string why(const std::vector<BrokerIndex>& brokers,
                     const std::map<BrokerIndex, const NodeView*>& names, std::size_t most) const {
-        const auto keeps = options_.spare > 0 ? fmt::format("min ISR + {}", options_.spare)
-                                              : std::string("min ISR");
+        const auto keeps = options_.policy.spare > 0
+                               ? fmt::format("min ISR + {}", options_.policy.spare)
+                               : std::string("min ISR");
         if (brokers.size() == 1) {
             return fmt::format("all partitions stay at or above {}{}", keeps,
                                most == 1 ? "; one at a time, as requested" : "");

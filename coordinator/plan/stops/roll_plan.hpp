@@ -9,6 +9,7 @@
 
 #include "coordinator/model/cluster_view.hpp"
 #include "coordinator/plan/finding.hpp"
+#include "coordinator/plan/stops/may_stop.hpp"
 
 namespace ballast::coordinator {
 
@@ -17,16 +18,20 @@ bool is_of(Role role, RollRole wanted);
 
 struct RollOptions {
     RollRole role = RollRole::all;
-    std::vector<std::string> nodes;      // empty: all of the role
-    std::optional<int> max_parallel;     // brokers at once; empty: as many as is safe
-    int spare = 0;                       // further failures that every partition must survive
-    bool allow_unavailable = false;      // as in StopPolicy
-    bool has_new_configuration = false;  // As in StopPolicy. It is not journaled.
-    bool allow_client_errors = false;    // The change goes on although client requests fail.
-    std::string kafka_version = {};  // The restart command of an attached cluster switches to it.
+    std::vector<std::string> nodes;    // empty: all of the role
+    std::optional<int> max_parallel;   // brokers at once; empty: as many as is safe
+    StopPolicy policy = {};            // Its `has_new_configuration` is not journaled.
+    bool allow_client_errors = false;  // The change goes on although client requests fail.
+    std::string kafka_version = {};    // The restart command of an attached cluster switches to it.
 
     bool operator==(const RollOptions&) const = default;
 };
+
+// The same roll, as if its downtime were accepted.
+inline RollOptions with_consent(RollOptions options) {
+    options.policy = options.policy.with_consent();
+    return options;
+}
 
 struct Batch {
     std::vector<std::string> nodes;
@@ -39,7 +44,7 @@ struct RollPlan {
     std::string last;            // the broker that has the controller; empty: none is planned
     std::string last_why;
     std::vector<Blocker> refused;  // nodes that are in no batch, and why
-    std::vector<Blocker> costs;    // what --allow-unavailable makes unavailable
+    std::vector<Blocker> costs;    // what the policy lets become unavailable
     std::chrono::seconds expected{0};
 };
 

@@ -53,7 +53,7 @@ Risks risks_of_refusal(const Error& refusal) {
 
 Result<Operation> with_downtime_code(Result<Operation> begun, const ClusterView& view) {
     if (!begun && begun.error().code == "NOT_SAFE") {
-        if (const auto plan = plan_roll(view, {.allow_unavailable = true});
+        if (const auto plan = plan_roll(view, with_consent({}));
             plan.refused.empty() && !plan.costs.empty()) {
             begun.error().code = row_of(Risk::unavailable).code;
         }
@@ -95,7 +95,7 @@ OperationRequest ChartConsent::granted(OperationRequest request) const {
     for (const auto risk : given_) {
         request.consent.give(risk);
     }
-    request.work.options.allow_unavailable = request.consent.unavailable;
+    request.work.options.policy = StopPolicy::of(request.consent);
     return request;
 }
 

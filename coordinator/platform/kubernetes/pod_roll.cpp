@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "common/base/advice.hpp"
 #include "common/base/bytes.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/plan/evidence.hpp"
@@ -183,7 +184,7 @@ PodRollStep begin_roll(const PodRollFacts& facts) {
     auto& options = request.work.options;
     const auto plan = plan_roll(facts.view, options);
     bool is_safe = plan.refused.empty();
-    options.allow_unavailable = !is_safe;
+    options = is_safe ? options : with_consent(options);
     if (!is_safe && plan_roll(facts.view, options).refused.empty()) {
         const ChartConsent consent(facts.origin, facts.book, OperationKind::roll,
                                    templates_of(facts.objects));
@@ -194,7 +195,8 @@ PodRollStep begin_roll(const PodRollFacts& facts) {
             }
             return report_outdated(
                 facts, ", and replacing them causes downtime: " + plan.refused.front().message,
-                consent.advice({Risk::unavailable}) + "; or run `ballast roll --allow-unavailable`",
+                fmt::format("{}; or run `ballast roll {}`", consent.advice({Risk::unavailable}),
+                            flag_for(Risk::unavailable)),
                 none);
         }
         is_safe = true;

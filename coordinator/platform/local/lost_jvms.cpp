@@ -70,7 +70,7 @@ Result<std::vector<LeftJvm>> take_over(const std::vector<std::string>& nodes, Lo
         while (true) {
             const auto answer = with.may_stop(node);
             const auto step =
-                decide_takeover(answer.kind, policy.allow_unavailable, clock.steady() < until);
+                decide_takeover(answer.kind, policy.consent.unavailable, clock.steady() < until);
             if (step == Takeover::now) {
                 TRY_VOID(with.restart(node));
                 break;

@@ -13,6 +13,7 @@
 #include "common/base/clock.hpp"
 #include "common/base/result.hpp"
 #include "common/cluster/node_identity.hpp"
+#include "coordinator/guard/effect.hpp"
 
 namespace ballast {
 
@@ -27,7 +28,7 @@ struct SpareAnswer {
     Kind kind = Kind::unknown;
     std::string why;  // empty of a yes
 };
-// Of the JSON of GET /v1/may-stop with allow_unavailable. What is no answer is unknown.
+// Of the JSON of GET /v1/may-stop with the downtime accepted. What is no answer is unknown.
 SpareAnswer read_spare_answer(const Result<Json::Value>& answer);
 
 // Brokers before ZooKeeper servers; of each the one that leads the others is the last.
@@ -38,9 +39,9 @@ enum class Takeover : std::uint8_t {
     now,
     ask_again,
     leave,                 // the JVM runs on
-    leave_unless_allowed,  // --allow-unavailable would change that
+    leave_unless_allowed,  // A consent to the downtime would change that.
 };
-// Pure. `allowed`: --allow-unavailable was given; `patient`: there is time to ask again. A broker
+// Pure. `allowed`: the downtime is accepted; `patient`: there is time to ask again. A broker
 // that starts or recovers is a "no", whatever is allowed.
 Takeover decide_takeover(SpareAnswer::Kind answer, bool allowed, bool patient);
 
@@ -60,11 +61,11 @@ struct LeftJvm {
     std::string node;
     SpareAnswer::Kind answer = SpareAnswer::Kind::unknown;
     std::string why;
-    bool allowing_helps = false;  // --allow-unavailable
+    bool allowing_helps = false;
 };
 
 struct TakeoverPolicy {
-    bool allow_unavailable = false;
+    guard::Consent consent = {};
     // How long each is asked for: replicas that catch up after the one before.
     std::chrono::milliseconds patience{0};
 };

@@ -76,8 +76,11 @@ api::StagedPlan plan_message(OperationKind kind, const Prepared& prepared) {
     return plan;
 }
 
-Result<Prepared> prepare_goal(OperationKind kind, const ActionContext& context,
-                              const Json::Value& request) {
+Result<Prepared> prepare_goal(OperationKind kind, ActionContext context, const Json::Value& request,
+                              guard::Consent given) {
+    given.unavailable =
+        given.unavailable || guard::read_consent(request).value_or(guard::Consent()).unavailable;
+    context.policy = StopPolicy::of(given);
     auto prepared =
         std::ranges::find(kKindActions, kind, &KindActions::kind)->prepare(context, request);
     if (!prepared && prepared.error().kind == ErrorKind::refused) {

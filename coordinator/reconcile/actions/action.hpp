@@ -21,6 +21,7 @@ struct ActionContext {
     const ClusterView& view;  // a copy from just before the call
     document::Document document;
     Instances instances;
+    StopPolicy policy = {};  // of the request that is prepared
 };
 // Errors: those of the platform.
 Result<ActionContext> make_action_context(const AdminCluster& cluster, NodePlatform& platform,
@@ -48,8 +49,8 @@ api::StagedPlan plan_message(OperationKind kind, const Prepared& prepared);
 
 // `request` is in the schema of this kind of operation. Errors: invalid, and those of the
 // agents. An error of the kind `refused` is the same as a refusal without details.
-Result<Prepared> prepare_goal(OperationKind kind, const ActionContext& context,
-                              const Json::Value& request);
+Result<Prepared> prepare_goal(OperationKind kind, ActionContext context, const Json::Value& request,
+                              guard::Consent given = {});
 
 // Each subject defines these in its own file.
 #define BALLAST_KIND(...)

@@ -35,9 +35,7 @@ Result<ActionReport> stop_for_maintenance(const ActionContext& context, const Op
     // The action may have waited for a thread since the stage's own check.
     if (!report || !report->run_wanted() ||
         SystemClock().steady() - context.view.now > context.view.fresh ||
-        may_stop(context.view, action.nodes,
-                 {.allow_unavailable = goal.allow_unavailable, .by_role = true})
-                .answer != Answer::yes) {
+        may_stop(context.view, action.nodes, goal.policy.for_each_role()).answer != Answer::yes) {
         return ActionReport{.pending = "the safety check is repeated"};
     }
     auto command =
@@ -103,12 +101,12 @@ std::vector<ActionRow> maintenance_actions() {
 Result<Prepared> prepare(const ActionContext& context, const api::MaintenanceRequest& request) {
     const auto& folder = context.cluster.folder;
     const auto& name = request.host;
-    const bool allow_unavailable = *request.allow_unavailable;
+
     TRY(const auto host, read_host(folder, name));
     TRY(const auto members, read_members(folder));
     TRY_VOID(operator_agents(folder));
     TRY(auto goal,
-        maintenance_goal(context.view, name, members_at(members, host.address), allow_unavailable));
+        maintenance_goal(context.view, name, members_at(members, host.address), context.policy));
     return Prepared{.goal = std::move(goal)};
 }
 

@@ -249,7 +249,7 @@ Result<Prepared> prepare(const ActionContext& context, const api::ScaleRequest& 
                     "--purge, then run `kubectl delete pvc` for the removed pods");
     }
     asked.rebalance = *request.rebalance;
-    asked.allow_unavailable = *request.allow_unavailable;
+    asked.policy = context.policy;
     TRY(asked.throttle, read_move_limit(*request.throttle));
     asked.hosts = *request.hosts;
     if (request.pools.is_set()) {
@@ -286,7 +286,7 @@ Result<Prepared> prepare(const ActionContext& context, const api::ScaleRequest& 
 Result<Prepared> prepare(const ActionContext& context, const api::KraftMigrationRequest& request) {
     Goal asked;
     asked.step = request.goal;
-    asked.allow_unavailable = *request.allow_unavailable;
+    asked.policy = context.policy;
     asked.hosts = *request.hosts;
     TRY(auto goal,
         migration_goal(std::move(asked), context.document, context.view, context.instances));

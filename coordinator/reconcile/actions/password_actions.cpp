@@ -91,9 +91,10 @@ std::vector<ActionRow> password_actions() {
             {kFindOutdatedPasswords, find_outdated_passwords}};
 }
 
-Result<Prepared> prepare(const ActionContext& context, const api::RotatePasswordRequest& request) {
+Result<Prepared> prepare(const ActionContext& context,
+                         const api::RotatePasswordRequest& /*request*/) {
     Goal goal;
-    goal.allow_unavailable = *request.allow_unavailable;
+    goal.policy = context.policy;
     if (!context.instances.can_scale()) {
         return fail(ErrorKind::refused,
                     "cannot send a new password to hosts that have not joined the cluster; run "
@@ -108,7 +109,7 @@ Result<Prepared> prepare(const ActionContext& context, const api::RotatePassword
                     "docs/reference/security-details.md");
     }
     TRY(const auto nodes, ask_password_serials(context.cluster));
-    RollOptions roll{.allow_unavailable = goal.allow_unavailable};
+    RollOptions roll{.policy = goal.policy};
     for (const auto& [node, stored, loaded] : nodes) {
         if (std::max(stored, loaded) > present.serial) {
             return fail(ErrorKind::refused,

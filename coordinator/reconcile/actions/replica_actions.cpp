@@ -6,6 +6,7 @@
 
 #include "common/agent_api/at_once.hpp"
 #include "common/agent_api/damaged_copies.hpp"
+#include "common/base/advice.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "common/kafka/features.hpp"
@@ -192,14 +193,15 @@ bool may_hold_follower(const ClusterView& view, const ReplacedReplica& replica) 
 
 Result<void> check_replica_may_stop(const ClusterView& view, const Goal& goal,
                                     const ReplacedReplica& replica) {
-    const auto may = may_stop(view, goal.nodes, {.allow_unavailable = goal.allow_unavailable});
+    const auto may = may_stop(view, goal.nodes, goal.policy);
     for (const auto& blocker : may.blockers) {
         if (blocker.code != "UNDER_MIN_ISR" || !may_hold_follower(view, replica)) {
-            return fail(
+            const Error error{
                 ErrorKind::refused,
-                fmt::format("{} cannot be restarted now: {}{}", goal.nodes.front(), blocker.message,
-                            is_excusable(blocker.code) ? "; --allow-unavailable accepts that" : ""),
-                blocker.unknown ? "NOT_KNOWN" : "NOT_SAFE");
+                fmt::format("{} cannot be restarted now: {}", goal.nodes.front(), blocker.message),
+                blocker.unknown ? "NOT_KNOWN" : "NOT_SAFE"};
+            return std::unexpected(is_excusable(blocker.code) ? lifted_by(error, Risk::unavailable)
+                                                              : error);
         }
     }
     return {};
@@ -234,7 +236,7 @@ Result<Prepared> prepare(const ActionContext& context, const api::ReplaceReplica
     Prepared prepared{.goal = {.nodes = {name}}};
     auto& goal = prepared.goal;
     goal.partition = request.partition;
-    goal.allow_unavailable = *request.allow_unavailable;
+    goal.policy = context.policy;
     TRY(const auto replica, find_replaced_replica(goal, context.view));
     const auto* const node = find_node(context.view, name);
     if (node == nullptr || !is_fresh(context.view, node->heard)) {

@@ -18,9 +18,7 @@ namespace ballast::coordinator {
 namespace {
 
 Rotation rotation_of(const Goal& goal) {
-    return {.step = parse_authority_step(goal.step),
-            .nodes = goal.nodes,
-            .allow_unavailable = goal.allow_unavailable};
+    return {.step = parse_authority_step(goal.step), .nodes = goal.nodes, .policy = goal.policy};
 }
 
 // Each item is "NODE KEY PORT...", where KEY is "-" if it is not known.
@@ -113,15 +111,14 @@ Result<ActionReport> await_ports(const ActionContext& context, const Operation& 
                                          : ActionReport{.notes = {silent}};
 }
 
-// Refuses before any certificate changes if only --allow-unavailable can get the pods replaced.
+// Refuses before any certificate changes if only a consent to downtime can get the pods replaced.
 Result<void> check_pods_can_be_replaced(const ActionContext& context, const Goal& goal) {
-    if (!runs_in_pods(context.cluster.folder) || goal.allow_unavailable) {
+    if (!runs_in_pods(context.cluster.folder)) {
         return {};
     }
-    const auto refused = plan_roll(context.view, {.nodes = goal.nodes}).refused;
-    if (refused.empty() ||
-        !plan_roll(context.view, {.nodes = goal.nodes, .allow_unavailable = true})
-             .refused.empty()) {
+    const RollOptions roll{.nodes = goal.nodes, .policy = goal.policy};
+    const auto refused = plan_roll(context.view, roll).refused;
+    if (refused.empty() || !plan_roll(context.view, with_consent(roll)).refused.empty()) {
         return {};
     }
     return std::unexpected(
@@ -129,7 +126,7 @@ Result<void> check_pods_can_be_replaced(const ActionContext& context, const Goal
                    "nothing was changed, because the rotation replaces the pods, and " +
                        refused.front().message,
                    "NOT_SAFE"},
-                  "allow_unavailable"));
+                  Risk::unavailable));
 }
 
 Result<Prepared> checked_rotation(const ActionContext& context, Goal goal) {
@@ -163,7 +160,7 @@ std::vector<ActionRow> rotation_actions() {
 Result<Prepared> prepare(const ActionContext& context,
                          const api::RotateCertificatesRequest& request) {
     Goal goal;
-    goal.allow_unavailable = *request.allow_unavailable;
+    goal.policy = context.policy;
     const auto names = *request.nodes;
     TRY(const auto nodes, choose_nodes(context.cluster.nodes, names));
     for (const auto& node : nodes) {
@@ -175,7 +172,7 @@ Result<Prepared> prepare(const ActionContext& context,
 Result<Prepared> prepare(const ActionContext& context, const api::RotateCaRequest& request) {
     Goal goal;
     goal.step = to_string(next_authority_step(context.cluster.folder));
-    goal.allow_unavailable = *request.allow_unavailable;
+    goal.policy = context.policy;
     const auto expected = request.step.optional().value_or(goal.step);
     if (expected != goal.step) {
         return fail(ErrorKind::refused,

@@ -299,8 +299,7 @@ net::awaitable<Gated<OperationRequest>> settle_scaling(GateParts& parts, const C
     } else if (const auto given = guard::check_risks(plan.effects, request.consent); !given) {
         co_return refused(given.error());
     }
-    auto body = scale_body(plan.scaling->role, plan.scaling->replicas,
-                           request.work.options.allow_unavailable);
+    auto body = scale_body(plan.scaling->role, plan.scaling->replicas);
     request.work = {.kind = OperationKind::scale};
     request.subject = plan.configures() ? "scale and configure" : subject_of_scaling(*plan.scaling);
     co_return co_await settle_staged(parts, std::move(request), std::move(body));

@@ -30,7 +30,7 @@ void add_refusal_of_way(const Error& error, bool is_session, Preview& preview) {
 bool has_final_verdict(const Preview& preview) {
     return preview.changes_nothing ||
            std::ranges::any_of(preview.refusals, [](const Objection& one) {
-               return one.option.empty() && one.code != "DECLARATION_REFUSED";
+               return one.option.empty() && !refuses_one_declaration(one);
            });
 }
 

@@ -76,7 +76,7 @@ net::awaitable<Result<StagedPlan>> plan_staged(GateParts& parts, OperationReques
     Result<Prepared> prepared;
     CO_TRY_VOID(co_await with_action_context(parts, [&](const ActionContext& context) {
         plan.control = context.instances.control;
-        prepared = prepare_goal(wanted.work.kind, context, request);
+        prepared = prepare_goal(wanted.work.kind, context, request, wanted.consent);
         if (prepared && !prepared->refusal) {
             plan.irreversible =
                 irreversible_effect(wanted.work.kind, prepared->goal, context.document);
@@ -110,10 +110,9 @@ net::awaitable<Gated<OperationRequest>> settle_staged(GateParts& parts, Operatio
     co_return request;
 }
 
-std::string scale_body(Role role, int replicas, bool allow_unavailable) {
-    return to_json(api::write(api::ScaleRequest{.role = std::string(to_string(role)),
-                                                .replicas = replicas,
-                                                .allow_unavailable = allow_unavailable}));
+std::string scale_body(Role role, int replicas) {
+    return to_json(
+        api::write(api::ScaleRequest{.role = std::string(to_string(role)), .replicas = replicas}));
 }
 
 }  // namespace ballast::coordinator

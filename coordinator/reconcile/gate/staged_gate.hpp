@@ -30,6 +30,6 @@ boost::asio::awaitable<Gated<OperationRequest>> settle_staged(GateParts& parts,
                                                               std::string body);
 
 // The body of a request that changes the number of nodes.
-std::string scale_body(Role role, int replicas, bool allow_unavailable = false);
+std::string scale_body(Role role, int replicas);
 
 }  // namespace ballast::coordinator

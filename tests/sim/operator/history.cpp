@@ -337,7 +337,7 @@ class History {
         const int members = replicas_of(cluster_.document(), role);
         if (is_splitting(cluster_.document())) {
             return coordinator_.scale(
-                {.role = role, .replicas = members, .allow_unavailable = true});
+                {.role = role, .replicas = members, .policy = {.allow_unavailable = true}});
         }
         if (role != Role::kafka && (members == 1 || members != std::ssize(cluster_.voters()))) {
             return coordinator_.scale({.role = role, .replicas = std::max(members, 3)});

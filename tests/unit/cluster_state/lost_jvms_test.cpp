@@ -125,7 +125,7 @@ class LostJvms : public ::testing::Test {
 
     Result<std::vector<LeftJvm>> run(bool allowed = false) {
         return take_over({"kafka-0", "kafka-1"}, nodes_,
-                         {.allow_unavailable = allowed, .patience = std::chrono::seconds{2}},
+                         {.consent = {.unavailable = allowed}, .patience = std::chrono::seconds{2}},
                          nodes_);
     }
 };

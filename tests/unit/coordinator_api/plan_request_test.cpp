@@ -17,8 +17,8 @@ TEST(PlanRequest, HasDefaults) {
     EXPECT_EQ(options->role, RollRole::all);
     EXPECT_THAT(options->nodes, IsEmpty());
     EXPECT_FALSE(options->max_parallel);
-    EXPECT_EQ(options->spare, 0);
-    EXPECT_FALSE(options->allow_unavailable);
+    EXPECT_EQ(options->policy.spare, 0);
+    EXPECT_FALSE(options->policy.allow_unavailable);
 }
 
 TEST(PlanRequest, TakesEachMember) {
@@ -29,8 +29,8 @@ TEST(PlanRequest, TakesEachMember) {
     EXPECT_EQ(options->role, RollRole::kafka);
     EXPECT_THAT(options->nodes, ElementsAre("kafka-1"));
     EXPECT_EQ(options->max_parallel, 2);
-    EXPECT_EQ(options->spare, 1);
-    EXPECT_TRUE(options->allow_unavailable);
+    EXPECT_EQ(options->policy.spare, 1);
+    EXPECT_TRUE(options->policy.allow_unavailable);
     EXPECT_FALSE(parse_plan_request(R"({"kind":"roll","max_parallel":"auto"})")->max_parallel);
 }
 
@@ -38,7 +38,7 @@ TEST(PlanRequest, TakesForAnIntegerWhatJsonSchemaDoes) {
     const auto options = parse_plan_request(R"({"kind":"roll","max_parallel":2.0,"spare":1e1})");
     ASSERT_TRUE(options);
     EXPECT_EQ(options->max_parallel, 2);
-    EXPECT_EQ(options->spare, 10);
+    EXPECT_EQ(options->policy.spare, 10);
 }
 
 TEST(PlanRequest, SaysWhereItIsWrong) {
@@ -89,7 +89,7 @@ TEST(OperationRequest, OfNamedNodesTakesThemOneByOneAndExcusesNothingUnasked) {
     EXPECT_EQ(request->work.kind, OperationKind::restart);
     EXPECT_THAT(request->work.options.nodes, ElementsAre("kafka-1", "kafka-0"));
     EXPECT_EQ(request->work.options.max_parallel, 1);
-    EXPECT_FALSE(request->work.options.allow_unavailable);
+    EXPECT_FALSE(request->work.options.policy.allow_unavailable);
 }
 
 TEST(OperationRequest, OfNewAgentsNamesTheirProgram) {

@@ -319,7 +319,7 @@ TEST_F(Roll, HaltsAtOnceWhenAnAgentRefusesForItsNodeCouldNotStartAgain) {
 }
 
 TEST_F(Roll, NeverStopsANodeThatCouldNotStartAgainAndHaltsWhenOnlySuchAreLeft) {
-    begin({.work = {.options = {.role = RollRole::kafka, .allow_unavailable = true}}});
+    begin({.work = {.options = {.role = RollRole::kafka, .policy = {.allow_unavailable = true}}}});
     auto& node = cluster.nodes.at("kafka-1");
     node.next_start_held = "DISK_NEARLY_FULL: 3 MiB are free";
     for (int second = 0; second < 250; ++second) {

@@ -125,10 +125,10 @@ TEST_F(Upgrade, CanBePausedBetweenTwoNodes) {
 class NamedRestart : public Roll {
   protected:
     void begin_restart(std::vector<std::string> nodes) {
-        begin({.work = {
-                   .kind = OperationKind::restart,
-                   .options = {
-                       .nodes = std::move(nodes), .max_parallel = 1, .allow_unavailable = true}}});
+        begin({.work = {.kind = OperationKind::restart,
+                        .options = {.nodes = std::move(nodes),
+                                    .max_parallel = 1,
+                                    .policy = {.allow_unavailable = true}}}});
     }
 };
 

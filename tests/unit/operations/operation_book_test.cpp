@@ -50,7 +50,7 @@ TEST(OperationBook, GivesTheFirstAnswerToARepeatedRequest) {
     EXPECT_FALSE(again->fresh);
     EXPECT_EQ(again->operation->id, "roll-1");
     auto other = request;
-    other.work.options.spare = 1;
+    other.work.options.policy.spare = 1;
     EXPECT_EQ(book.begin(other, well(), kNow).error().error.code, "KEY_REUSED");
 }
 
@@ -69,7 +69,7 @@ TEST(OperationBook, ListsWhatAnAllowedOneCosts) {
     const auto view = cluster_of(3, 3, {{"single", 1, {{{0}, {0}}}}});
     OperationBook book;
     ASSERT_FALSE(book.begin({}, view, kNow));
-    const auto begun = book.begin({.work = {.options = {.allow_unavailable = true}}}, view, kNow);
+    const auto begun = book.begin({.work = {.options = with_consent({})}}, view, kNow);
     ASSERT_TRUE(begun);
     EXPECT_THAT(begun->operation->history.back().text,
                 AllOf(HasSubstr("downtime was allowed"), HasSubstr("single-0")));
@@ -145,8 +145,7 @@ TEST(OperationJson, GivesTheSameOperationBack) {
     ASSERT_TRUE(book.begin({.work = {.options = {.role = RollRole::kafka,
                                                  .nodes = {"kafka-1"},
                                                  .max_parallel = 2,
-                                                 .spare = 0,
-                                                 .allow_unavailable = true}},
+                                                 .policy = {.allow_unavailable = true}}},
                             .reason = "new kernel",
                             .by = "alice",
                             .key = "k1"},

@@ -46,7 +46,7 @@ TEST(Orders, OfACoordinatorAreVerbsOfTheAgent) {
     const RestartOrder restart{.command_id = kCommandId,
                                .incarnation = "boot/12/34",
                                .reason = overlong_reason(),
-                               .allow_unavailable = true};
+                               .policy = {.allow_unavailable = true}};
     const auto restarts = received(to_command(restart, 7, kDecided), "restart");
     EXPECT_EQ(restarts.expected_incarnation, restart.incarnation);
     EXPECT_TRUE(restarts.allow_unavailable);

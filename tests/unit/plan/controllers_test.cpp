@@ -84,7 +84,7 @@ TEST(Controllers, RestartOneByOneAndTheirLeaderLast) {
     for (int broker = 0; broker < 6; ++broker) {
         topics.push_back({"t" + std::to_string(broker), 1, {{{broker}, {broker}}}});
     }
-    const auto plan = plan_roll(quorum_of(6, 3, topics), {.allow_unavailable = true});
+    const auto plan = plan_roll(quorum_of(6, 3, topics), with_consent({}));
     ASSERT_GE(plan.batches.size(), 3U);
     for (const auto& batch : plan.batches) {
         EXPECT_LE(std::ranges::count_if(batch.nodes,

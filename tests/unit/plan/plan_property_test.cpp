@@ -155,10 +155,10 @@ RC_GTEST_PROP(PlanProperty, NoBatchIsUnsafeAndEveryBrokerIsPlannedOrRefused, ())
     const auto allow = *rc::gen::arbitrary<bool>();
     const auto parallel = *rc::gen::inRange(1, 9);
     RC_LOG(show(rig));
-    const auto plan = plan_roll(view_of(rig), {.role = RollRole::kafka,
-                                               .max_parallel = parallel,
-                                               .spare = spare,
-                                               .allow_unavailable = allow});
+    const auto plan =
+        plan_roll(view_of(rig), {.role = RollRole::kafka,
+                                 .max_parallel = parallel,
+                                 .policy = {.spare = spare, .allow_unavailable = allow}});
     std::set<int> planned;
     for (const auto& batch : plan.batches) {
         std::set<int> stopped;

@@ -108,7 +108,8 @@ TEST(RequestedStop, SaysWhenTheNarrowConsentIsEnough) {
     const auto view = quorum_of(3, 3, {{"single", 1, {{{1}, {1}}}}});
     EXPECT_TRUE(judge_requested_stop(view, {.nodes = {"kafka-1"}}).is_excusable);
     EXPECT_EQ(
-        judge_requested_stop(view, {.nodes = {"kafka-1"}, .allow_unavailable = true}).stop.answer,
+        judge_requested_stop(view, {.nodes = {"kafka-1"}, .policy = {.allow_unavailable = true}})
+            .stop.answer,
         Answer::yes);
     EXPECT_FALSE(judge_requested_stop(without_kafka_two(), {.nodes = {"kafka-1"}}).is_excusable);
 }

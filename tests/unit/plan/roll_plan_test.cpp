@@ -95,8 +95,9 @@ TEST(PlanRoll, MoreSlackIsUsedAndSpareFailuresAreKept) {
     }
     view = cluster_of(4, 3, {topic});
     EXPECT_EQ(plan_roll(view, {.role = RollRole::kafka}).batches.size(), 2U);
-    EXPECT_EQ(plan_roll(view, {.role = RollRole::kafka, .spare = 1}).batches.size(), 4U);
-    EXPECT_THAT(codes(plan_roll(view, {.role = RollRole::kafka, .spare = 2}).refused),
+    EXPECT_EQ(plan_roll(view, {.role = RollRole::kafka, .policy = {.spare = 1}}).batches.size(),
+              4U);
+    EXPECT_THAT(codes(plan_roll(view, {.role = RollRole::kafka, .policy = {.spare = 2}}).refused),
                 Each("SPARE_NOT_KEPT"));
 }
 
@@ -109,7 +110,7 @@ TEST(PlanRoll, BrokersOfPartitionsThatSpareNothingAreRefused) {
                 UnorderedElementsAre("RF_ONE", "RF_AT_MIN_ISR", "RF_AT_MIN_ISR"));
     EXPECT_EQ(plan.refused[0].node, "kafka-1");
 
-    plan = plan_roll(view, {.role = RollRole::kafka, .allow_unavailable = true});
+    plan = plan_roll(view, {.role = RollRole::kafka, .policy = {.allow_unavailable = true}});
     EXPECT_EQ(plan.batches.size(), 3U);
     EXPECT_THAT(plan.refused, IsEmpty());
     EXPECT_THAT(codes(plan.costs),

@@ -192,7 +192,7 @@ TEST_F(ChartCodes, CountOnceWhateverTheJournalForgets) {
     record(OperationKind::roll);
     ASSERT_FALSE(is_refused()) << "another kind of operation leaves the code valid";
     const auto& work = journal_.back().work;
-    EXPECT_FALSE(consent_.less_security || work.options.allow_unavailable ||
+    EXPECT_FALSE(consent_.less_security || work.options.policy.allow_unavailable ||
                  consent_.client_errors);
     EXPECT_FALSE(is_refused()) << "the change is under way";
     EXPECT_EQ(journal_.size(), 2U);

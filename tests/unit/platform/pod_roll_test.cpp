@@ -114,7 +114,7 @@ TEST_F(PodRoll, ReplacesTheOutdatedPodsOneAtATimeWhileHelmWaits) {
     auto& roll = begin();
     EXPECT_THAT(roll.work.options.nodes, ElementsAre("kafka-0", "kafka-2"));
     EXPECT_EQ(roll.work.options.max_parallel, 1);
-    EXPECT_FALSE(roll.work.options.allow_unavailable);
+    EXPECT_FALSE(roll.work.options.policy.allow_unavailable);
     EXPECT_THAT(status(), HasSubstr("progressing: roll-1"));
     create_pod("kafka-0", "new", kServing);
     create_pod("kafka-2", "new", kServing);
@@ -211,7 +211,7 @@ TEST_F(PodRoll, ReplacesTheBrokersAlthoughTheOnlyZooKeeperNeedsAConsent) {
     install(test::cluster_of(3, 1, {{"orders", 2, {{{0, 1, 2}, {0, 1, 2}}}}}));
     auto& roll = begin();
     EXPECT_THAT(roll.work.options.nodes, ElementsAre("kafka-0", "kafka-1", "kafka-2"));
-    EXPECT_FALSE(roll.work.options.allow_unavailable);
+    EXPECT_FALSE(roll.work.options.policy.allow_unavailable);
     for (const auto& name : roll.work.options.nodes) {
         create_pod(name, "new", kServing);
     }
@@ -247,7 +247,7 @@ TEST_F(PodRoll, NeedsAFreshConsentWhereANodeCannotBeSpared) {
     EXPECT_THAT(status(), HasSubstr("scheduled: "));
     window_.reset();
     auto& roll = begin();
-    EXPECT_TRUE(roll.work.options.allow_unavailable);
+    EXPECT_TRUE(roll.work.options.policy.allow_unavailable);
     apply(roll, OperationEvent::complete, now_, {});
     create_pod("kafka-0", "old", kServing);
     EXPECT_THAT(status(), HasSubstr("causes downtime"));

@@ -84,7 +84,7 @@ TEST_F(Maintenance, AsksForAConsentThatHasBecomeNecessary) {
     view_ = cluster_of(3, 1, {{"single", 1, {{{0}, {0}}}}});
     EXPECT_THAT(run().message, HasSubstr("--allow-unavailable"));
     EXPECT_FALSE(actions_.contains(kStopForMaintenance));
-    repeat_maintenance(operation(), {.by = "host a", .allow_unavailable = true}, {});
+    repeat_maintenance(operation(), {.by = "host a", .consent = {.unavailable = true}}, {});
     ASSERT_TRUE(book_.steer(operation().id, OperationEvent::resume, "host a", {}));
     const auto status = run();
     EXPECT_TRUE(actions_.contains(kStopForMaintenance)) << status.message;

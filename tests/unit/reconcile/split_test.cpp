@@ -45,7 +45,7 @@ class Split : public ::testing::Test {
     std::string ask_for(int controllers, bool allow_unavailable = false) const {
         return ask({.role = Role::controller,
                     .replicas = controllers,
-                    .allow_unavailable = allow_unavailable});
+                    .policy = {.allow_unavailable = allow_unavailable}});
     }
 
     document::Document document = document::new_document("4.4.0");

@@ -67,7 +67,7 @@ TEST_F(StoredSwitch, TheUnfinishedRestartKeepsWhatItWasAllowed) {
     ASSERT_EQ(operations.size(), 3U);
     EXPECT_EQ(operations.back().id, "restart-3");
     EXPECT_EQ(operations.back().state, OperationState::running);
-    EXPECT_TRUE(operations.back().work.options.allow_unavailable);
+    EXPECT_TRUE(operations.back().work.options.policy.allow_unavailable);
 }
 
 TEST_F(StoredSwitch, TheEncryptedBackupOpens) {
