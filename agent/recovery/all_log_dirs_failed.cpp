@@ -62,8 +62,6 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
 }  // namespace
 }  // namespace all_log_dirs_failed
 
-const Condition kAllLogDirsFailed{.code = all_log_dirs_failed::kCode,
-                                  .summary = "all log directories of a broker have failed",
-                                  .after_exit = all_log_dirs_failed::after_exit};
+const Condition kAllLogDirsFailed{.after_exit = all_log_dirs_failed::after_exit};
 
 }  // namespace ballast::agent

@@ -30,10 +30,6 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
 }  // namespace
 }  // namespace already_born
 
-const Condition kAlreadyBorn{
-    .code = already_born::kCode,
-    .summary =
-        "the bootstrap file 'initialize' exists although the ensemble is already bootstrapped",
-    .before_start = already_born::before_start};
+const Condition kAlreadyBorn{.before_start = already_born::before_start};
 
 }  // namespace ballast::agent

@@ -59,9 +59,7 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
 }  // namespace
 }  // namespace broker_id_mismatch
 
-const Condition kBrokerIdMismatch{.code = broker_id_mismatch::kCode,
-                                  .summary = "a broker has another broker's volume",
-                                  .before_start = broker_id_mismatch::before_start,
+const Condition kBrokerIdMismatch{.before_start = broker_id_mismatch::before_start,
                                   .after_exit = broker_id_mismatch::after_exit};
 
 }  // namespace ballast::agent

@@ -37,8 +37,6 @@ std::optional<Finding> while_running(const RunningFacts& facts) {
 }  // namespace
 }  // namespace certificate_expiring
 
-const Condition kCertificateExpiring{.code = certificate_expiring::kCode,
-                                     .summary = "the node's certificate expires within 60 days",
-                                     .while_running = certificate_expiring::while_running};
+const Condition kCertificateExpiring{.while_running = certificate_expiring::while_running};
 
 }  // namespace ballast::agent

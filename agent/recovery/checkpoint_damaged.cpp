@@ -92,9 +92,7 @@ bool may_be_a_damaged_checkpoint(const ExitFacts& facts) {
            startup_failure_saying(facts, "PartitionMetadata") != nullptr;
 }
 
-const Condition kCheckpointDamaged{.code = checkpoint_damaged::kCode,
-                                   .summary = "a broker cannot read one of its checkpoint files",
-                                   .after_exit = checkpoint_damaged::after_exit,
+const Condition kCheckpointDamaged{.after_exit = checkpoint_damaged::after_exit,
                                    .in_log = checkpoint_damaged::in_log};
 
 }  // namespace ballast::agent

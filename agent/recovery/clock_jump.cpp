@@ -45,8 +45,6 @@ std::optional<Finding> while_running(const RunningFacts& facts) {
 }  // namespace
 }  // namespace clock_jump
 
-const Condition kClockJump{.code = clock_jump::kCode,
-                           .summary = "the host's clock jumped by 5 s or more",
-                           .while_running = clock_jump::while_running};
+const Condition kClockJump{.while_running = clock_jump::while_running};
 
 }  // namespace ballast::agent

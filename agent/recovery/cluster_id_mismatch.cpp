@@ -99,10 +99,7 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
 }  // namespace
 }  // namespace cluster_id_mismatch
 
-const Condition kClusterIdMismatch{
-    .code = cluster_id_mismatch::kCode,
-    .summary = "a broker's volume and ZooKeeper belong to different clusters",
-    .before_start = cluster_id_mismatch::before_start,
-    .after_exit = cluster_id_mismatch::after_exit};
+const Condition kClusterIdMismatch{.before_start = cluster_id_mismatch::before_start,
+                                   .after_exit = cluster_id_mismatch::after_exit};
 
 }  // namespace ballast::agent

@@ -5,7 +5,6 @@
 #include <filesystem>
 #include <map>
 #include <optional>
-#include <string_view>
 #include <variant>
 
 #include "agent/recovery/exit_facts.hpp"
@@ -44,8 +43,6 @@ struct StartVerdict {
 };
 
 struct Condition {
-    std::string_view code;
-    std::string_view summary;  // one line, for the list of conditions
     // Each is null where the condition does not show then; an answer ends the search.
     std::optional<StartVerdict> (*before_start)(const StartFacts&) = nullptr;
     std::optional<ExitVerdict> (*after_exit)(const ExitFacts&) = nullptr;

@@ -78,8 +78,6 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
 }  // namespace
 }  // namespace config_refused
 
-const Condition kConfigRefused{.code = config_refused::kCode,
-                               .summary = "Kafka or ZooKeeper rejected its configuration",
-                               .after_exit = config_refused::after_exit};
+const Condition kConfigRefused{.after_exit = config_refused::after_exit};
 
 }  // namespace ballast::agent

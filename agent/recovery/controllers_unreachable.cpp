@@ -32,8 +32,6 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
 }  // namespace
 }  // namespace controllers_unreachable
 
-const Condition kControllersUnreachable{.code = controllers_unreachable::kCode,
-                                        .summary = "a broker cannot reach the controller quorum",
-                                        .after_exit = controllers_unreachable::after_exit};
+const Condition kControllersUnreachable{.after_exit = controllers_unreachable::after_exit};
 
 }  // namespace ballast::agent

@@ -87,9 +87,7 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
 }  // namespace
 }  // namespace corrupt_index
 
-const Condition kCorruptIndex{.code = corrupt_index::kCode,
-                              .summary = "an index file of a partition is damaged",
-                              .after_exit = corrupt_index::after_exit,
+const Condition kCorruptIndex{.after_exit = corrupt_index::after_exit,
                               .in_log = corrupt_index::in_log};
 
 }  // namespace ballast::agent

@@ -50,9 +50,7 @@ std::optional<Finding> while_running(const RunningFacts& facts) {
 }  // namespace
 }  // namespace directory_not_writable
 
-const Condition kDirectoryNotWritable{.code = directory_not_writable::kCode,
-                                      .summary = "the node's directories are not writable",
-                                      .before_start = directory_not_writable::before_start,
+const Condition kDirectoryNotWritable{.before_start = directory_not_writable::before_start,
                                       .while_running = directory_not_writable::while_running};
 
 }  // namespace ballast::agent

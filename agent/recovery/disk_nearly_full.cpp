@@ -204,9 +204,7 @@ std::optional<Finding> while_running(const RunningFacts& facts) {
 }  // namespace
 }  // namespace disk_nearly_full
 
-const Condition kDiskNearlyFull{.code = disk_nearly_full::kNearly,
-                                .summary = "a directory of the node is low on disk space",
-                                .before_start = disk_nearly_full::before_start,
+const Condition kDiskNearlyFull{.before_start = disk_nearly_full::before_start,
                                 .after_exit = disk_nearly_full::after_exit,
                                 .while_running = disk_nearly_full::while_running};
 

@@ -50,8 +50,6 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
 }  // namespace
 }  // namespace ended_by_itself
 
-const Condition kEndedByItself{.code = ended_by_itself::kCode,
-                               .summary = "the JVM exited unexpectedly",
-                               .after_exit = ended_by_itself::after_exit};
+const Condition kEndedByItself{.after_exit = ended_by_itself::after_exit};
 
 }  // namespace ballast::agent

@@ -89,8 +89,6 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
 }  // namespace
 }  // namespace ended_by_signal
 
-const Condition kEndedBySignal{.code = "KILLED",
-                               .summary = "a signal terminated the JVM",
-                               .after_exit = ended_by_signal::after_exit};
+const Condition kEndedBySignal{.after_exit = ended_by_signal::after_exit};
 
 }  // namespace ballast::agent

@@ -70,10 +70,7 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
 }  // namespace
 }  // namespace foreign_folder
 
-const Condition kForeignFolder{
-    .code = foreign_folder::kCode,
-    .summary = "a log directory contains a directory that is not a partition",
-    .before_start = foreign_folder::before_start,
-    .after_exit = foreign_folder::after_exit};
+const Condition kForeignFolder{.before_start = foreign_folder::before_start,
+                               .after_exit = foreign_folder::after_exit};
 
 }  // namespace ballast::agent

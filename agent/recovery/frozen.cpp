@@ -55,8 +55,6 @@ std::optional<Finding> while_running(const RunningFacts& facts) {
 }  // namespace
 }  // namespace frozen
 
-const Condition kFrozen{.code = frozen::kCode,
-                        .summary = "the JVM is running but unresponsive",
-                        .while_running = frozen::while_running};
+const Condition kFrozen{.while_running = frozen::while_running};
 
 }  // namespace ballast::agent

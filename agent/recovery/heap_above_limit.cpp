@@ -47,8 +47,6 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
 }  // namespace
 }  // namespace heap_above_limit
 
-const Condition kHeapAboveLimit{.code = heap_above_limit::kCode,
-                                .summary = "the heap is above 85 % of the memory limit",
-                                .before_start = heap_above_limit::before_start};
+const Condition kHeapAboveLimit{.before_start = heap_above_limit::before_start};
 
 }  // namespace ballast::agent

@@ -55,9 +55,6 @@ std::optional<std::int64_t> record_above_limit(const ExitFacts& facts) {
     return length && *length >= 0 && *length <= facts.largest_data_file ? length : std::nullopt;
 }
 
-const Condition kJuteMaxbuffer{
-    .code = jute_maxbuffer::kCode,
-    .summary = "a ZooKeeper server's data contains a record that exceeds jute.maxbuffer",
-    .after_exit = jute_maxbuffer::after_exit};
+const Condition kJuteMaxbuffer{.after_exit = jute_maxbuffer::after_exit};
 
 }  // namespace ballast::agent

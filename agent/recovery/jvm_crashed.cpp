@@ -40,8 +40,6 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
 }  // namespace
 }  // namespace jvm_crashed
 
-const Condition kJvmCrashed{.code = jvm_crashed::kCode,
-                            .summary = "the JVM crashed",
-                            .after_exit = jvm_crashed::after_exit};
+const Condition kJvmCrashed{.after_exit = jvm_crashed::after_exit};
 
 }  // namespace ballast::agent

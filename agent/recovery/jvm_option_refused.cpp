@@ -47,8 +47,6 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
 }  // namespace
 }  // namespace jvm_option_refused
 
-const Condition kJvmOptionRefused{.code = jvm_option_refused::kCode,
-                                  .summary = "the JVM rejected its options",
-                                  .after_exit = jvm_option_refused::after_exit};
+const Condition kJvmOptionRefused{.after_exit = jvm_option_refused::after_exit};
 
 }  // namespace ballast::agent

@@ -74,10 +74,7 @@ std::optional<Finding> while_running(const RunningFacts& facts) {
 }  // namespace
 }  // namespace limit_reached
 
-const Condition kLimitReached{
-    .code = limit_reached::kMaps,
-    .summary = "the JVM reached a per-process limit of the operating system",
-    .after_exit = limit_reached::after_exit,
-    .while_running = limit_reached::while_running};
+const Condition kLimitReached{.after_exit = limit_reached::after_exit,
+                              .while_running = limit_reached::while_running};
 
 }  // namespace ballast::agent

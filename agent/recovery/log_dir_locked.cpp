@@ -93,9 +93,7 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
 }  // namespace
 }  // namespace log_dir_locked
 
-const Condition kLogDirLocked{.code = log_dir_locked::kCode,
-                              .summary = "another process is using a log directory of this broker",
-                              .before_start = log_dir_locked::before_start,
+const Condition kLogDirLocked{.before_start = log_dir_locked::before_start,
                               .after_exit = log_dir_locked::after_exit};
 
 }  // namespace ballast::agent

@@ -50,9 +50,7 @@ std::optional<Finding> while_running(const RunningFacts& facts) {
 }  // namespace
 }  // namespace log_dir_offline
 
-const Condition kLogDirOffline{.code = log_dir_offline::kCode,
-                               .summary = "a log directory of a broker is offline",
-                               .in_log = log_dir_offline::in_log,
+const Condition kLogDirOffline{.in_log = log_dir_offline::in_log,
                                .while_running = log_dir_offline::while_running};
 
 }  // namespace ballast::agent

@@ -63,10 +63,7 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
 }  // namespace
 }  // namespace log_dirs_differ
 
-const Condition kLogDirsDiffer{
-    .code = log_dirs_differ::kCode,
-    .summary = "the log directories of one broker belong to different brokers or clusters",
-    .before_start = log_dirs_differ::before_start,
-    .after_exit = log_dirs_differ::after_exit};
+const Condition kLogDirsDiffer{.before_start = log_dirs_differ::before_start,
+                               .after_exit = log_dirs_differ::after_exit};
 
 }  // namespace ballast::agent

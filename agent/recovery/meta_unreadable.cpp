@@ -41,8 +41,6 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
 }  // namespace
 }  // namespace meta_unreadable
 
-const Condition kMetaUnreadable{.code = meta_unreadable::kCode,
-                                .summary = "meta.properties of a broker cannot be read",
-                                .before_start = meta_unreadable::before_start};
+const Condition kMetaUnreadable{.before_start = meta_unreadable::before_start};
 
 }  // namespace ballast::agent

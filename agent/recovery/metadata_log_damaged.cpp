@@ -36,8 +36,6 @@ std::string metadata_damage_remedy(const std::string& node) {
         node);
 }
 
-const Condition kMetadataLogDamaged{.code = kMetadataDamageCode,
-                                    .summary = "a file of the KRaft metadata log is damaged",
-                                    .after_exit = explain_metadata_damage};
+const Condition kMetadataLogDamaged{.after_exit = explain_metadata_damage};
 
 }  // namespace ballast::agent

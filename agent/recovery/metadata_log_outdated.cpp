@@ -34,9 +34,6 @@ std::optional<ExitVerdict> explain_outdated_metadata(const ExitFacts& facts) {
 
 }  // namespace
 
-const Condition kMetadataLogOutdated{
-    .code = kMetadataOutdatedCode,
-    .summary = "the KRaft metadata log lacks the controllers' current listener",
-    .after_exit = explain_outdated_metadata};
+const Condition kMetadataLogOutdated{.after_exit = explain_outdated_metadata};
 
 }  // namespace ballast::agent

@@ -36,9 +36,6 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
 }  // namespace
 }  // namespace mixed_dirs
 
-const Condition kMixedDirs{
-    .code = mixed_dirs::kCode,
-    .summary = "snapshots and transaction logs of a ZooKeeper server are mixed up",
-    .after_exit = mixed_dirs::after_exit};
+const Condition kMixedDirs{.after_exit = mixed_dirs::after_exit};
 
 }  // namespace ballast::agent

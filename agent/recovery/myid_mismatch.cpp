@@ -47,8 +47,6 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
 }  // namespace
 }  // namespace myid_mismatch
 
-const Condition kMyidMismatch{.code = myid_mismatch::kCode,
-                              .summary = "a ZooKeeper server has another server's volume",
-                              .before_start = myid_mismatch::before_start};
+const Condition kMyidMismatch{.before_start = myid_mismatch::before_start};
 
 }  // namespace ballast::agent

@@ -48,8 +48,6 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
 }  // namespace
 }  // namespace orphan_jvm
 
-const Condition kOrphanJvm{.code = orphan_jvm::kCode,
-                           .summary = "a JVM of this node is running without its ballast-init",
-                           .before_start = orphan_jvm::before_start};
+const Condition kOrphanJvm{.before_start = orphan_jvm::before_start};
 
 }  // namespace ballast::agent

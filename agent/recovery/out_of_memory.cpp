@@ -105,8 +105,6 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
 }  // namespace
 }  // namespace out_of_memory
 
-const Condition kOutOfMemory{.code = out_of_memory::kCode,
-                             .summary = "the JVM ran out of heap or host memory",
-                             .after_exit = out_of_memory::after_exit};
+const Condition kOutOfMemory{.after_exit = out_of_memory::after_exit};
 
 }  // namespace ballast::agent

@@ -118,9 +118,7 @@ std::optional<Finding> in_log(const LogEntry& entry) {
 }  // namespace
 }  // namespace port_taken
 
-const Condition kPortTaken{.code = port_taken::kCode,
-                           .summary = "another process is using a port of the node",
-                           .before_start = port_taken::before_start,
+const Condition kPortTaken{.before_start = port_taken::before_start,
                            .after_exit = port_taken::after_exit,
                            .in_log = port_taken::in_log};
 

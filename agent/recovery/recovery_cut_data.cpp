@@ -52,8 +52,6 @@ std::optional<Finding> in_log(const LogEntry& entry) {
 }  // namespace
 }  // namespace recovery_cut_data
 
-const Condition kRecoveryCutData{.code = recovery_cut_data::kCode,
-                                 .summary = "log recovery discarded records on a broker",
-                                 .in_log = recovery_cut_data::in_log};
+const Condition kRecoveryCutData{.in_log = recovery_cut_data::in_log};
 
 }  // namespace ballast::agent

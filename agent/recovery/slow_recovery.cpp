@@ -33,8 +33,6 @@ std::optional<Finding> while_running(const RunningFacts& facts) {
 }  // namespace
 }  // namespace slow_recovery
 
-const Condition kSlowRecovery{.code = slow_recovery::kCode,
-                              .summary = "log recovery has made no progress for 15 minutes",
-                              .while_running = slow_recovery::while_running};
+const Condition kSlowRecovery{.while_running = slow_recovery::while_running};
 
 }  // namespace ballast::agent

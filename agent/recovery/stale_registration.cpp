@@ -82,10 +82,7 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
 }  // namespace
 }  // namespace stale_registration
 
-const Condition kStaleRegistration{
-    .code = "STALE_REGISTRATION",
-    .summary = "the broker's previous registration is still in ZooKeeper",
-    .before_start = stale_registration::before_start,
-    .after_exit = stale_registration::after_exit};
+const Condition kStaleRegistration{.before_start = stale_registration::before_start,
+                                   .after_exit = stale_registration::after_exit};
 
 }  // namespace ballast::agent

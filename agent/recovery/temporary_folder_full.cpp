@@ -28,9 +28,6 @@ std::optional<Finding> in_log(const LogEntry& entry) {
 }  // namespace
 }  // namespace temporary_folder_full
 
-const Condition kTemporaryFolderFull{
-    .code = temporary_folder_full::kCode,
-    .summary = "the temporary directory was full when the JVM started",
-    .in_log = temporary_folder_full::in_log};
+const Condition kTemporaryFolderFull{.in_log = temporary_folder_full::in_log};
 
 }  // namespace ballast::agent

@@ -86,9 +86,6 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
 }  // namespace
 }  // namespace volume_lost
 
-const Condition kVolumeLost{
-    .code = volume_lost::kCode,
-    .summary = "a broker has lost partition logs that the cluster depends on",
-    .before_start = volume_lost::before_start};
+const Condition kVolumeLost{.before_start = volume_lost::before_start};
 
 }  // namespace ballast::agent

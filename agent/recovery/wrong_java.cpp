@@ -77,9 +77,7 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
 }  // namespace
 }  // namespace wrong_java
 
-const Condition kWrongJava{.code = wrong_java::kCode,
-                           .summary = "the node's Java version is too old",
-                           .before_start = wrong_java::before_start,
+const Condition kWrongJava{.before_start = wrong_java::before_start,
                            .after_exit = wrong_java::after_exit};
 
 }  // namespace ballast::agent

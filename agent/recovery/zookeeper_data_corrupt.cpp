@@ -60,10 +60,7 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
 }  // namespace
 }  // namespace zookeeper_data_corrupt
 
-const Condition kZooKeeperDataCorrupt{
-    .code = zookeeper_data_corrupt::kCode,
-    .summary = "a ZooKeeper server cannot read its snapshots or its transaction log",
-    .before_start = zookeeper_data_corrupt::before_start,
-    .after_exit = zookeeper_data_corrupt::after_exit};
+const Condition kZooKeeperDataCorrupt{.before_start = zookeeper_data_corrupt::before_start,
+                                      .after_exit = zookeeper_data_corrupt::after_exit};
 
 }  // namespace ballast::agent

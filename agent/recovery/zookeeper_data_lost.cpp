@@ -48,9 +48,6 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
 }  // namespace
 }  // namespace zookeeper_data_lost
 
-const Condition kZooKeeperDataLost{
-    .code = zookeeper_data_lost::kCode,
-    .summary = "a ZooKeeper server has no data, and there is no quorum to copy it from",
-    .before_start = zookeeper_data_lost::before_start};
+const Condition kZooKeeperDataLost{.before_start = zookeeper_data_lost::before_start};
 
 }  // namespace ballast::agent

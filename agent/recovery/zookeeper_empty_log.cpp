@@ -33,9 +33,6 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
 }  // namespace
 }  // namespace zookeeper_empty_log
 
-const Condition kZooKeeperEmptyLog{
-    .code = zookeeper_empty_log::kCode,
-    .summary = "the newest transaction log of a ZooKeeper server is empty",
-    .before_start = zookeeper_empty_log::before_start};
+const Condition kZooKeeperEmptyLog{.before_start = zookeeper_empty_log::before_start};
 
 }  // namespace ballast::agent

@@ -84,11 +84,8 @@ std::optional<Finding> in_log(const LogEntry& entry) {
 }  // namespace
 }  // namespace zookeeper_epoch_mismatch
 
-const Condition kZooKeeperEpochMismatch{
-    .code = zookeeper_epoch_mismatch::kCode,
-    .summary = "the epoch files of a ZooKeeper server contradict each other or its data",
-    .before_start = zookeeper_epoch_mismatch::before_start,
-    .after_exit = zookeeper_epoch_mismatch::after_exit,
-    .in_log = zookeeper_epoch_mismatch::in_log};
+const Condition kZooKeeperEpochMismatch{.before_start = zookeeper_epoch_mismatch::before_start,
+                                        .after_exit = zookeeper_epoch_mismatch::after_exit,
+                                        .in_log = zookeeper_epoch_mismatch::in_log};
 
 }  // namespace ballast::agent

@@ -80,8 +80,6 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
 }  // namespace
 }  // namespace zookeeper_failed
 
-const Condition kZooKeeperFailed{.code = zookeeper_failed::kCode,
-                                 .summary = "a ZooKeeper server exited with an error",
-                                 .after_exit = zookeeper_failed::after_exit};
+const Condition kZooKeeperFailed{.after_exit = zookeeper_failed::after_exit};
 
 }  // namespace ballast::agent

@@ -36,10 +36,6 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
 }  // namespace
 }  // namespace zookeeper_left_out
 
-const Condition kZooKeeperLeftOut{
-    .code = zookeeper_left_out::kCode,
-    .summary =
-        "a ZooKeeper server is not a member of the ensemble, and there is no member to follow",
-    .before_start = zookeeper_left_out::before_start};
+const Condition kZooKeeperLeftOut{.before_start = zookeeper_left_out::before_start};
 
 }  // namespace ballast::agent

@@ -79,10 +79,7 @@ Finding zookeeper_awaited(const NodeIdentity& identity, std::optional<WallTime> 
                 "the broker starts automatically when they are serving"};
 }
 
-const Condition kZooKeeperUnreachable{
-    .code = zookeeper_unreachable::kCode,
-    .summary = "a broker cannot start because ZooKeeper does not respond",
-    .before_start = zookeeper_unreachable::before_start,
-    .after_exit = zookeeper_unreachable::after_exit};
+const Condition kZooKeeperUnreachable{.before_start = zookeeper_unreachable::before_start,
+                                      .after_exit = zookeeper_unreachable::after_exit};
 
 }  // namespace ballast::agent
