@@ -46,30 +46,10 @@ struct Customizer {
     std::vector<jmx::Attribute> extra_attributes;
 };
 
-struct KeyStore {
-    std::string file;
-    std::string type;
-    std::string password;
-};
-
-// How to reach the JVM, where the file says so.
-struct JmxConnection {
-    std::string url;  // of jmxUrl, or made of hostPort; empty: the node's own JVM
-    std::string username;
-    std::string password;
-    bool tls = false;
-    std::optional<KeyStore> key_store;
-    std::optional<KeyStore> trust_store;
-    std::vector<std::string> protocols;
-    std::vector<std::string> ciphers;
-};
-
 // A bean's attributes by name. The bean is the canonical ObjectName: no patterns here.
 using AttributesOfBean = std::pair<std::string, std::vector<std::string>>;
 
 struct Configuration {
-    int start_delay_seconds = 0;
-    JmxConnection connection;
     bool lowercase_names = false;
     bool lowercase_label_names = false;
     bool infer_counters = false;             // from a name that ends with "_total"
@@ -80,7 +60,6 @@ struct Configuration {
     bool auto_exclude_attributes = true;  // those of a type that gives no metric
     std::vector<Customizer> customizers;
     std::vector<Rule> rules;
-    std::string metrics_path = "/metrics";
     // What the file says and what has no effect, or not the one that seems to be meant.
     std::vector<document::Problem> warnings;
 };
@@ -88,8 +67,8 @@ struct Configuration {
 // The value of an environment variable; nothing where there is none.
 using Environment = std::function<std::optional<std::string>(const std::string&)>;
 
-// Reads a file's text; `file` is its name in errors. ${NAME} in username and password is taken from
-// the environment. Errors: all problems that were found, each with line, key and what would be
+// Reads a file's text; `file` is its name in errors. ${NAME} in username and password must be set
+// in the environment. Errors: all problems that were found, each with line, key and what would be
 // right; also for what Ballast cannot do, such as Java plug-ins.
 std::expected<Configuration, std::vector<document::Problem>> read_configuration(
     std::string_view text, const std::string& file, const Environment& environment);

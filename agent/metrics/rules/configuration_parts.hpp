@@ -13,10 +13,10 @@ namespace ballast::agent::metrics {
 
 void read_rules(const yaml::Node& list, Configuration& out, YamlValues& values);
 void read_customizers(const yaml::Node& list, Configuration& out, YamlValues& values);
-void read_http_server(const yaml::Node& map, Configuration& out, YamlValues& values);
-// hostPort, jmxUrl, username, password and ssl of the whole file.
-void read_connection(const yaml::Node& root, const Environment& environment, Configuration& out,
-                     YamlValues& values);
+void read_http_server(const yaml::Node& map, YamlValues& values);
+// hostPort, jmxUrl, username, password and ssl of the whole file. They are only checked, because
+// an agent always reads its own JVM.
+void read_connection(const yaml::Node& root, const Environment& environment, YamlValues& values);
 
 // A warning for a key that jmx_exporter would not know either, and passes over.
 void warn_of_unknown(const yaml::Entry& entry, const std::string& path,

@@ -25,7 +25,7 @@ constexpr std::array<std::string_view, 11> kJvmDomains{"com.sun.management",
                                                        "jdk.management.jfr",
                                                        "sun.management"};
 
-void read_delay(const yaml::Node& node, const std::string& key, Configuration& out,
+void read_delay(const yaml::Node& node, const std::string& key, Configuration& /*out*/,
                 YamlValues& values) {
     const auto text = values.scalar(node, key);
     if (!text) {
@@ -35,9 +35,7 @@ void read_delay(const yaml::Node& node, const std::string& key, Configuration& o
     if (!seconds || *seconds < 0 || *seconds > std::numeric_limits<int>::max()) {
         values.refuse(node.position, key, fmt::format("{} is not a number of seconds", *text),
                       "write a whole number, 0 or more");
-        return;
     }
-    out.start_delay_seconds = static_cast<int>(*seconds);
 }
 
 // The text of a node as a name, or a problem.
@@ -89,9 +87,11 @@ void read_attributes(const yaml::Node& node, const std::string& key,
     }
 }
 
-void read_flag(const yaml::Node& node, const std::string& key, bool& out, YamlValues& values) {
+template <bool Configuration::* flag>
+void read_flag(const yaml::Node& node, const std::string& key, Configuration& out,
+               YamlValues& values) {
     if (const auto value = values.boolean(node, key)) {
-        out = *value;
+        out.*flag = *value;
     }
 }
 
@@ -115,18 +115,9 @@ constexpr TopKey kTopKeys[] = {
     {"username", read_elsewhere},
     {"password", read_elsewhere},
     {"ssl", read_elsewhere},
-    {"lowercaseOutputName",
-     [](const yaml::Node& node, const std::string& key, Configuration& out, YamlValues& values) {
-         read_flag(node, key, out.lowercase_names, values);
-     }},
-    {"lowercaseOutputLabelNames",
-     [](const yaml::Node& node, const std::string& key, Configuration& out, YamlValues& values) {
-         read_flag(node, key, out.lowercase_label_names, values);
-     }},
-    {"inferCounterTypeFromName",
-     [](const yaml::Node& node, const std::string& key, Configuration& out, YamlValues& values) {
-         read_flag(node, key, out.infer_counters, values);
-     }},
+    {"lowercaseOutputName", read_flag<&Configuration::lowercase_names>},
+    {"lowercaseOutputLabelNames", read_flag<&Configuration::lowercase_label_names>},
+    {"inferCounterTypeFromName", read_flag<&Configuration::infer_counters>},
     {"includeObjectNames", read_elsewhere},
     {"whitelistObjectNames", read_elsewhere},
     {"excludeObjectNames", read_elsewhere},
@@ -147,16 +138,13 @@ constexpr TopKey kTopKeys[] = {
      [](const yaml::Node& node, const std::string& key, Configuration& out, YamlValues& values) {
          read_attributes(node, key, out.exclude_attributes, values);
      }},
-    {"autoExcludeObjectNameAttributes",
-     [](const yaml::Node& node, const std::string& key, Configuration& out, YamlValues& values) {
-         read_flag(node, key, out.auto_exclude_attributes, values);
-     }},
+    {"autoExcludeObjectNameAttributes", read_flag<&Configuration::auto_exclude_attributes>},
     {"metricCustomizers", [](const yaml::Node& node, const std::string&, Configuration& out,
                              YamlValues& values) { read_customizers(node, out, values); }},
     {"rules", [](const yaml::Node& node, const std::string&, Configuration& out,
                  YamlValues& values) { read_rules(node, out, values); }},
-    {"httpServer", [](const yaml::Node& node, const std::string&, Configuration& out,
-                      YamlValues& values) { read_http_server(node, out, values); }},
+    {"httpServer", [](const yaml::Node& node, const std::string&, Configuration&,
+                      YamlValues& values) { read_http_server(node, values); }},
     {"openTelemetry",
      [](const yaml::Node& node, const std::string& key, Configuration&, YamlValues& values) {
          values.refuse(node.position, key, "Ballast does not export to OpenTelemetry",
@@ -196,7 +184,7 @@ void read_map(const yaml::Node& root, const Environment& environment, Configurat
     }
     read_names(root, "includeObjectNames", "whitelistObjectNames", out.include, values);
     read_names(root, "excludeObjectNames", "blacklistObjectNames", out.exclude, values);
-    read_connection(root, environment, out, values);
+    read_connection(root, environment, values);
 }
 
 void warn_of_repeated(const yaml::Node& node, const std::string& path, YamlValues& values) {

@@ -1,7 +1,5 @@
 #include <fmt/format.h>
 
-#include <utility>
-
 #include "agent/metrics/rules/configuration_parts.hpp"
 #include "common/base/text.hpp"
 
@@ -13,83 +11,62 @@ constexpr std::string_view kUseWebYml =
 
 // "${NAME}" alone is the environment's value; anything else, "${}" too, is what it says
 // (jmx_exporter's VariableResolver).
-std::optional<std::string> resolve(const yaml::Node& node, const std::string& key,
-                                   const Environment& environment, YamlValues& values) {
-    if (node.kind == yaml::Kind::null) {
-        return std::nullopt;
+void check_credential(const yaml::Node* node, const std::string& key,
+                      const Environment& environment, YamlValues& values) {
+    if (node == nullptr || node->kind == yaml::Kind::null) {
+        return;
     }
-    auto text = values.text(node, key);
-    if (!text) {
-        return std::nullopt;
-    }
-    const auto word = trim(*text);
+    const auto text = values.text(*node, key).value_or("");
+    const auto word = trim(text);
     if (!word.starts_with("${") || !word.ends_with("}") || word == "${}") {
-        return text;
+        return;
     }
     const std::string name(trim(word.substr(2, word.size() - 3)));
     const auto value = name.empty() ? std::nullopt : environment(name);
-    std::string trimmed(value ? trim(*value) : std::string_view());
-    if (trimmed.empty()) {
-        values.refuse(node.position, key,
+    if (!value || trim(*value).empty()) {
+        values.refuse(node->position, key,
                       name.empty() ? "${ } does not name an environment variable"
                                    : fmt::format("the environment variable {} is {}", name,
                                                  value ? "empty" : "not set"),
                       "set it in the agent's environment, or write the value directly");
-        return std::nullopt;
     }
-    return trimmed;
 }
 
-std::optional<KeyStore> read_store(const yaml::Node* node, const std::string& path,
-                                   YamlValues& values) {
+void read_store(const yaml::Node* node, const std::string& path, YamlValues& values) {
     if (node == nullptr || !values.is_map(*node, path)) {
-        return std::nullopt;
+        return;
     }
-    KeyStore store;
-    const auto read = [&](std::string_view key, std::string& out) {
+    for (const auto* const key : {"filename", "type", "password"}) {
         if (const auto* const value = node->find(key)) {
-            out = values.text(*value, fmt::format("{}.{}", path, key)).value_or("");
+            values.text(*value, fmt::format("{}.{}", path, key));
         }
-    };
-    read("filename", store.file);
-    read("type", store.type);
-    read("password", store.password);
-    return store;
+    }
 }
 
 // A list, or one text with ',' in it.
-std::vector<std::string> read_choices(const yaml::Node* node, const std::string& path,
-                                      YamlValues& values) {
-    if (node == nullptr) {
-        return {};
+void read_choices(const yaml::Node* node, const std::string& path, YamlValues& values) {
+    if (node != nullptr && node->kind == yaml::Kind::sequence) {
+        values.texts(*node, path);
+    } else if (node != nullptr) {
+        values.text(*node, path);
     }
-    if (node->kind == yaml::Kind::sequence) {
-        return values.texts(*node, path);
-    }
-    std::vector<std::string> out;
-    if (const auto text = values.text(*node, path)) {
-        for (const auto part : split(*text, ',')) {
-            out.emplace_back(trim(part));
-        }
-    }
-    return out;
 }
 
-void read_ssl(const yaml::Node& node, JmxConnection& out, YamlValues& values) {
+void read_ssl(const yaml::Node& node, YamlValues& values) {
     if (node.kind == yaml::Kind::scalar) {
-        out.tls = values.boolean(node, "ssl").value_or(false);
+        values.boolean(node, "ssl");
         return;
     }
     if (!values.is_map(node, "ssl")) {
         return;
     }
     if (const auto* const enabled = node.find("enabled")) {
-        out.tls = values.boolean(*enabled, "ssl.enabled").value_or(false);
+        values.boolean(*enabled, "ssl.enabled");
     }
-    out.key_store = read_store(node.find("keyStore"), "ssl.keyStore", values);
-    out.trust_store = read_store(node.find("trustStore"), "ssl.trustStore", values);
-    out.protocols = read_choices(node.find("protocols"), "ssl.protocols", values);
-    out.ciphers = read_choices(node.find("ciphers"), "ssl.ciphers", values);
+    read_store(node.find("keyStore"), "ssl.keyStore", values);
+    read_store(node.find("trustStore"), "ssl.trustStore", values);
+    read_choices(node.find("protocols"), "ssl.protocols", values);
+    read_choices(node.find("ciphers"), "ssl.ciphers", values);
 }
 
 void read_authentication(const yaml::Node& node, YamlValues& values) {
@@ -110,9 +87,7 @@ void read_authentication(const yaml::Node& node, YamlValues& values) {
 
 }  // namespace
 
-void read_connection(const yaml::Node& root, const Environment& environment, Configuration& out,
-                     YamlValues& values) {
-    auto& connection = out.connection;
+void read_connection(const yaml::Node& root, const Environment& environment, YamlValues& values) {
     const auto* const host_port = root.find("hostPort");
     const auto* const url = root.find("jmxUrl");
     if (host_port != nullptr && url != nullptr) {
@@ -120,25 +95,19 @@ void read_connection(const yaml::Node& root, const Environment& environment, Con
                       "keep only one of them");
     }
     if (host_port != nullptr) {
-        if (const auto text = values.scalar(*host_port, "hostPort")) {
-            connection.url = fmt::format("service:jmx:rmi:///jndi/rmi://{}/jmxrmi", *text);
-        }
+        values.scalar(*host_port, "hostPort");
     } else if (url != nullptr) {
-        connection.url = values.text(*url, "jmxUrl").value_or("");
+        values.text(*url, "jmxUrl");
     }
-    if (const auto* const user = root.find("username")) {
-        connection.username = resolve(*user, "username", environment, values).value_or("");
-    }
-    if (const auto* const password = root.find("password")) {
-        connection.password = resolve(*password, "password", environment, values).value_or("");
-    }
+    check_credential(root.find("username"), "username", environment, values);
+    check_credential(root.find("password"), "password", environment, values);
     if (const auto* const ssl = root.find("ssl"); ssl != nullptr && ssl->kind != yaml::Kind::null) {
-        read_ssl(*ssl, connection, values);
+        read_ssl(*ssl, values);
     }
 }
 
 // What protects the metrics must not be passed over in silence; what only tunes threads may.
-void read_http_server(const yaml::Node& map, Configuration& out, YamlValues& values) {
+void read_http_server(const yaml::Node& map, YamlValues& values) {
     if (!values.is_map(map, "httpServer")) {
         return;
     }
@@ -153,8 +122,7 @@ void read_http_server(const yaml::Node& map, Configuration& out, YamlValues& val
                         "remove it; concurrent scrapes share one collection");
         } else if (entry.key == "metrics" && entry.value.kind == yaml::Kind::map) {
             if (const auto* const path = entry.value.find("path")) {
-                out.metrics_path =
-                    values.text(*path, "httpServer.metrics.path").value_or("/metrics");
+                values.text(*path, "httpServer.metrics.path");
             }
         } else {
             warn_of_unknown(entry, "httpServer.", {"metrics", "threads", "authentication", "ssl"},

@@ -39,7 +39,6 @@ TEST(Configuration, EverythingHasADefault) {
         EXPECT_EQ(configuration->include.size(), 1U);
         EXPECT_TRUE(configuration->auto_exclude_attributes);
         EXPECT_FALSE(configuration->lowercase_names);
-        EXPECT_EQ(configuration->metrics_path, "/metrics");
     }
     EXPECT_TRUE(read("rules: []")->rules.empty());
 }
@@ -77,14 +76,6 @@ rules:
     labels: {z: a, b: "$1"}
 )");
     ASSERT_TRUE(configuration.has_value()) << document::to_string(configuration.error().front());
-    EXPECT_EQ(configuration->start_delay_seconds, 5);
-    EXPECT_EQ(configuration->connection.url, "service:jmx:rmi:///jndi/rmi://127.0.0.1:9999/jmxrmi");
-    EXPECT_EQ(configuration->connection.username, "me");
-    EXPECT_EQ(configuration->connection.password, "secret");
-    EXPECT_TRUE(configuration->connection.tls);
-    EXPECT_EQ(configuration->connection.key_store->type, "PKCS12");
-    EXPECT_THAT(configuration->connection.protocols, testing::ElementsAre("TLSv1.3", "TLSv1.2"));
-    EXPECT_THAT(configuration->connection.ciphers, testing::ElementsAre("A"));
     EXPECT_TRUE(configuration->lowercase_names && configuration->lowercase_label_names &&
                 configuration->infer_counters);
     EXPECT_EQ(configuration->include.size(), 1U);
@@ -93,7 +84,6 @@ rules:
     EXPECT_FALSE(configuration->auto_exclude_attributes);
     EXPECT_EQ(configuration->customizers.at(0).extra_attributes.at(0).value.data,
               agent::jmx::Value{1.5}.data);
-    EXPECT_EQ(configuration->metrics_path, "/m");
     const auto& rule = configuration->rules.at(0);
     EXPECT_EQ(rule.position.line, 22);
     EXPECT_EQ(rule.value_factor, 1000.5);
@@ -200,7 +190,7 @@ TEST(Configuration, KeysTwiceAndReferencesAreThoseOfSnakeYaml) {
         ASSERT_TRUE(rule.name && *rule.name) << text;
         EXPECT_EQ((*rule.name)->expand({}), name) << text;
     }
-    EXPECT_EQ(read("username: ''\npassword:\nrules: []")->connection.username, "");
+    EXPECT_EQ(complaint("username: ''\npassword:\nrules: []"), "");
 }
 
 TEST(Configuration, AliasesDoNotGrowWithoutEnd) {
@@ -216,11 +206,11 @@ TEST(Configuration, AliasesDoNotGrowWithoutEnd) {
     EXPECT_THAT(complaint(text), HasSubstr("aliases stand for more than 50000 values"));
 }
 
-TEST(Configuration, LiteralsOfTheEnvironmentStay) {
-    EXPECT_EQ(read("password: ${}")->connection.password, "${}");
-    EXPECT_EQ(read("password: a${SET}")->connection.password, "a${SET}");
-    EXPECT_EQ(read("username: ${SET}")->connection.username, "secret");
-    EXPECT_EQ(read("password: \"12\"")->connection.password, "12");
+TEST(Configuration, AcceptsLiteralCredentialsAndVariablesThatAreSet) {
+    EXPECT_EQ(complaint("password: ${}"), "");
+    EXPECT_EQ(complaint("password: a${UNSET}"), "");
+    EXPECT_EQ(complaint("username: ${SET}"), "");
+    EXPECT_EQ(complaint("password: \"12\""), "");
 }
 
 TEST(Configuration, ManyErrorsAreReportedAtOnceAndBounded) {
