@@ -32,8 +32,10 @@ void free_borrowed_stack(STACK_OF(X509) * stack) {
     sk_X509_free(stack);
 }
 
-bool has_expired_link(const std::vector<Certificate>& presented,
-                      const std::vector<Certificate>& trusted, WallTime at) {
+}  // namespace
+
+int verify_chain(const std::vector<Certificate>& presented, const std::vector<Certificate>& trusted,
+                 WallTime at, int purpose) {
     const std::unique_ptr<X509_STORE, Release<&X509_STORE_free>> store(X509_STORE_new());
     for (const auto& authority : trusted) {
         X509_STORE_add_cert(store.get(), authority.get());
@@ -47,13 +49,16 @@ bool has_expired_link(const std::vector<Certificate>& presented,
     X509_STORE_CTX_init(check.get(), store.get(), presented.front().get(), others.get());
     X509_STORE_CTX_set_time(check.get(), 0, std::chrono::system_clock::to_time_t(at));
     X509_STORE_CTX_set_flags(check.get(), X509_V_FLAG_PARTIAL_CHAIN);  // as Java
-    const bool has_expired = X509_verify_cert(check.get()) != 1 &&
-                             X509_STORE_CTX_get_error(check.get()) == X509_V_ERR_CERT_HAS_EXPIRED;
+    if (purpose != 0) {
+        X509_STORE_CTX_set_purpose(check.get(), purpose);
+    }
+    if (X509_verify_cert(check.get()) == 1) {
+        return X509_V_OK;
+    }
     ERR_clear_error();
-    return has_expired;
+    const int error = X509_STORE_CTX_get_error(check.get());
+    return error == X509_V_OK ? X509_V_ERR_UNSPECIFIED : error;
 }
-
-}  // namespace
 
 std::vector<Certificate> parse_chain(std::string_view pem) {
     const Buffer buffer(BIO_new_mem_buf(pem.data(), static_cast<int>(pem.size())));
@@ -76,7 +81,8 @@ Result<ChainExpiry> chain_expiry(std::string_view presented, std::string_view tr
         for (const auto& certificate : *certificates) {
             const auto own = expiry_of(certificate, true);
             if (own.until < first.until &&
-                has_expired_link(chain, authorities, own.until + std::chrono::seconds{1})) {
+                verify_chain(chain, authorities, own.until + std::chrono::seconds{1}) ==
+                    X509_V_ERR_CERT_HAS_EXPIRED) {
                 first = own;
             }
         }

@@ -10,6 +10,8 @@
 #include <string_view>
 #include <vector>
 
+#include "common/base/clock.hpp"
+
 namespace ballast::tls {
 
 template <auto release>
@@ -24,6 +26,11 @@ using Buffer = std::unique_ptr<BIO, Release<&BIO_free_all>>;
 Certificate parse_certificate(std::string_view text);
 Key parse_key(std::string_view text);
 std::vector<Certificate> parse_chain(std::string_view pem);
+
+// Returns X509_V_OK, or the reason why a Java client would reject the chain at that time.
+// `purpose` is one of X509_PURPOSE_*, or 0 to accept any.
+int verify_chain(const std::vector<Certificate>& presented, const std::vector<Certificate>& trusted,
+                 WallTime at, int purpose = 0);
 
 std::string text_in(const Buffer& buffer);
 // PKCS#8 without a pass phrase.

@@ -19,17 +19,11 @@
 namespace ballast::tls {
 namespace {
 
-using Store = std::unique_ptr<X509_STORE, Release<&X509_STORE_free>>;
-using Verification = std::unique_ptr<X509_STORE_CTX, Release<&X509_STORE_CTX_free>>;
 using Names = std::unique_ptr<GENERAL_NAMES, Release<&GENERAL_NAMES_free>>;
 using Certificates = std::vector<Certificate>;
 
 constexpr std::size_t kLargest = std::size_t{1} << 20U;
 constexpr int kLeastRsaBits = 2048;
-
-struct FreeStack {
-    void operator()(STACK_OF(X509) * stack) const { sk_X509_free(stack); }
-};
 
 std::unexpected<Error> unusable(const std::filesystem::path& file, std::string_view why) {
     ERR_clear_error();
@@ -129,23 +123,10 @@ std::string to_pem(const Certificates& certificates) {
 
 // Empty: a client that trusts these authorities believes the server.
 std::string doubt(const Certificates& shown, const Certificates& trusted, WallTime now) {
-    const Store store(X509_STORE_new());
-    for (const auto& authority : trusted) {
-        X509_STORE_add_cert(store.get(), authority.get());
-    }
-    const std::unique_ptr<STACK_OF(X509), FreeStack> others(sk_X509_new_null());
-    for (std::size_t i = 1; i < shown.size(); ++i) {
-        sk_X509_push(others.get(), shown[i].get());
-    }
-    const Verification check(X509_STORE_CTX_new());
-    X509_STORE_CTX_init(check.get(), store.get(), shown.front().get(), others.get());
-    X509_STORE_CTX_set_time(check.get(), 0, std::chrono::system_clock::to_time_t(now));
-    X509_STORE_CTX_set_purpose(check.get(), X509_PURPOSE_SSL_SERVER);
-    X509_STORE_CTX_set_flags(check.get(), X509_V_FLAG_PARTIAL_CHAIN);  // as Java
-    if (X509_verify_cert(check.get()) == 1) {
+    const int error = verify_chain(shown, trusted, now, X509_PURPOSE_SSL_SERVER);
+    if (error == X509_V_OK) {
         return {};
     }
-    const int error = X509_STORE_CTX_get_error(check.get());
     return error == X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY
                ? "is not signed by a CA in ca.crt, or lacks the intermediate certificates"
                : fmt::format("would be rejected by clients: {}",
