@@ -55,7 +55,7 @@ bool take_dir_start(RecoveryProgress& progress, std::string_view text) {
     }
     const auto path = text.substr(0, text.rfind(" since "));
     if (auto* dir = dir_of(progress, path)) {
-        *dir = {.done = 0, .total = *total, .unclean = unclean};
+        *dir = {.done = 0, .total = *total};
     }
     progress.loading = true;
     progress.recovering = progress.recovering || unclean;

@@ -16,7 +16,6 @@ struct RecoveryProgress {
     struct Dir {
         std::int64_t done = 0;
         std::int64_t total = 0;
-        bool unclean = false;
         bool operator==(const Dir&) const = default;
     };
     bool loading = false;             // between "Loading logs from log dirs" and "Loaded N logs"

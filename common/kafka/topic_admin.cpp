@@ -134,10 +134,6 @@ struct TopicAdmin::Impl {
                     description.min_isr =
                         number ? std::optional(static_cast<int>(*number)) : std::nullopt;
                 }
-                if (rd_kafka_ConfigEntry_source(entry[j]) ==
-                    RD_KAFKA_CONFIG_SOURCE_DYNAMIC_TOPIC_CONFIG) {
-                    description.config[std::string(name)] = value;
-                }
             }
         }
         return {};
@@ -219,8 +215,7 @@ Result<TopicDescription> TopicAdmin::describe_topic(const std::string& name) {
         }
         return kafka_error(RD_KAFKA_RESP_ERR_UNKNOWN_TOPIC_OR_PART, nullptr, what);
     }
-    TopicDescription description{
-        .topic = std::move(*found), .config = {}, .min_isr = {}, .config_failure = {}};
+    TopicDescription description{.topic = std::move(*found)};
     const auto read = impl_->add_config(description);
     if (!read && read.error().kind != ErrorKind::timed_out) {
         return std::unexpected(read.error());

@@ -25,9 +25,8 @@ struct NewTopic {
 
 struct TopicDescription {
     Topic topic;
-    std::map<std::string, std::string> config;  // set on the topic, defaults left out
-    std::optional<int> min_isr;                 // min.insync.replicas in force
-    std::string config_failure;  // why these two are not known: brokers read them from ZooKeeper
+    std::optional<int> min_isr;  // min.insync.replicas in force
+    std::string config_failure;  // why it is not known: brokers read it from ZooKeeper
 };
 
 // Errors of all: unreachable (no broker answered), timed_out, refused (the broker said no; code is

@@ -75,8 +75,8 @@ TEST(RecoveryProgress, SumsSeveralDirectories) {
     }
     EXPECT_TRUE(progress.recovering);
     EXPECT_THAT(progress.dirs, SizeIs(2));
-    EXPECT_TRUE(progress.dirs.at("/a").unclean);
-    EXPECT_FALSE(progress.dirs.at("/b since x").unclean);
+    EXPECT_EQ(progress.dirs.at("/a").total, 2);
+    EXPECT_EQ(progress.dirs.at("/b since x").total, 3);
     EXPECT_EQ(progress.done(), 3);
     EXPECT_EQ(progress.total(), 5);
     EXPECT_EQ(progress.left(std::chrono::seconds{30}), std::chrono::seconds{20});
