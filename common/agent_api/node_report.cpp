@@ -306,11 +306,8 @@ namespace {
 template <class T>
 Result<T> read(std::string_view text, const char* must) {
     TRY(const auto json, parse_json(text));
-    const JsonView view(json);
-    TRY_VOID(view.string(must));
-    T value;
-    TRY_VOID(MemberReader::read_object(json, view, value));
-    return value;
+    TRY_VOID(JsonView(json).string(must));
+    return from_object<T>(json);
 }
 
 }  // namespace
