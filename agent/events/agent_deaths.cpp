@@ -1,13 +1,18 @@
 #include "agent/events/agent_deaths.hpp"
 
 #include <fmt/format.h>
-#include <json/json.h>
 
 #include <utility>
 
-#include "common/base/json.hpp"
+#include "common/agent_api/members.hpp"
 
 namespace ballast::agent {
+
+void members(auto& json, AgentDeaths& deaths) {
+    json.required("count", deaths.count);
+    json.required("last", agent_api::in_millis(deaths.last));
+}
+
 namespace {
 
 constexpr std::chrono::hours kRecent{1};
@@ -18,19 +23,7 @@ Result<AgentDeaths> read_deaths(const std::filesystem::path& file) {
         return text.error().kind == ErrorKind::not_found ? Result<AgentDeaths>()
                                                          : std::unexpected(text.error());
     }
-    TRY(const auto json, parse_json(*text));
-    const JsonView view(json);
-    TRY(const auto count, view.integer("count"));
-    TRY(const auto last, view.string("last"));
-    TRY(const auto time, parse_rfc3339(last));
-    return AgentDeaths{.count = static_cast<std::uint64_t>(count), .last = time};
-}
-
-std::string to_text(const AgentDeaths& deaths) {
-    Json::Value out(Json::objectValue);
-    out["count"] = Json::UInt64{deaths.count};
-    out["last"] = to_rfc3339(deaths.last, true);
-    return to_json(out) + "\n";
+    return agent_api::read_message<AgentDeaths>(*text);
 }
 
 }  // namespace
@@ -67,7 +60,7 @@ AgentHistory AgentLife::begin(const std::string& init, WallTime now) const {
     history.died = mark && *mark == init;
     if (history.died) {
         history.deaths = {.count = history.deaths.count + 1, .last = now};
-        keep(deaths_, to_text(history.deaths));
+        keep(deaths_, to_json(agent_api::to_object(history.deaths)) + "\n");
     } else {
         keep(mark_, init);
     }

@@ -1,28 +1,17 @@
 #include "agent/node/machine_rack.hpp"
 
-#include <json/value.h>
-
-#include "common/base/json.hpp"
+#include "common/agent_api/members.hpp"
 
 namespace ballast::agent {
-namespace {
 
-Result<MachineRack> parse_machine_rack(std::string_view text) {
-    TRY(const auto root, parse_json(text));
-    const JsonView view(root);
-    MachineRack rack;
-    TRY(rack.label, view.string("label"));
-    if (view.has("rack")) {
-        TRY(rack.rack, view.string("rack"));
-    }
-    return rack;
+void members(auto& json, MachineRack& rack) {
+    json.required("label", rack.label);
+    json.if_any("rack", rack.rack);
 }
-
-}  // namespace
 
 Result<MachineRack> load_machine_rack(const NodeFolder& folders) {
     TRY(const auto text, read_file(folders.machine_rack()));
-    auto rack = parse_machine_rack(text);
+    auto rack = agent_api::read_message<MachineRack>(text);
     return rack ? std::move(rack)
                 : std::unexpected(
                       in_context(std::move(rack).error(), folders.machine_rack().string()));
@@ -30,11 +19,7 @@ Result<MachineRack> load_machine_rack(const NodeFolder& folders) {
 
 Result<void> keep_machine_rack(const NodeFolder& folders, const MachineRack& rack,
                                FileCalls& calls) {
-    Json::Value out;
-    out["label"] = rack.label;
-    if (rack.rack) {
-        out["rack"] = *rack.rack;
-    }
+    const auto out = agent_api::to_object(rack);
     return write_file_durably(folders.machine_rack(), to_json(out) + "\n", 0600, calls);
 }
 
