@@ -2,13 +2,12 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <json/json.h>
 
 #include <algorithm>
 #include <array>
 
+#include "common/agent_api/members.hpp"
 #include "common/base/alphanumeric.hpp"
-#include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/limits.hpp"
 
@@ -33,48 +32,18 @@ bool is_sha256(std::string_view text) {
            std::ranges::all_of(text, [](char c) { return is_digit(c) || (c >= 'a' && c <= 'f'); });
 }
 
-Result<void> parse_binary(const JsonView& view, Command& command) {
+void binary_members(auto& json, Command& command) {
     if (command.verb != Verb::upgrade_agent) {
-        if (view.has("binary") || view.has("sha256")) {
-            return fail(ErrorKind::invalid,
-                        "/binary and /sha256: allowed only with the verb upgrade_agent");
+        for (const auto* const name : {"binary", "sha256"}) {
+            json.check(!json.has(name, false), name, "allowed only with the verb upgrade_agent");
         }
-        return {};
+        return;
     }
-    TRY(command.binary, view.string("binary"));
-    if (!command.binary.starts_with('/') || !is_line(command.binary, kLongestPath)) {
-        return fail(ErrorKind::invalid, "/binary: expected an absolute path on the node's host");
-    }
-    TRY(command.sha256, view.string("sha256"));
-    if (!is_sha256(command.sha256)) {
-        return fail(ErrorKind::invalid, "/sha256: expected 64 lowercase hexadecimal digits");
-    }
-    return {};
-}
-
-Result<void> parse_stopped_for(const JsonView& view, Command& command) {
-    constexpr std::size_t kLongestPurpose = 128;
-    if (!view.has("stopped_for")) {
-        return {};
-    }
-    TRY(command.stopped_for, view.string("stopped_for"));
-    if (command.verb != Verb::stop || !is_line(*command.stopped_for, kLongestPurpose)) {
-        return fail(ErrorKind::invalid,
-                    "/stopped_for: expected one line of at most 128 bytes, with the verb stop");
-    }
-    return {};
-}
-
-Result<void> parse_force_after(const JsonView& view, Command& command) {
-    if (!view.has("force_after_seconds")) {
-        return {};
-    }
-    TRY(const auto seconds, view.integer("force_after_seconds"));
-    if (seconds < 1 || seconds > 86'400) {
-        return fail(ErrorKind::invalid, "/force_after_seconds: expected 1 to 86400");
-    }
-    command.force_after = std::chrono::seconds{seconds};
-    return {};
+    json.required("binary", command.binary);
+    json.check(command.binary.starts_with('/') && is_line(command.binary, kLongestPath), "binary",
+               "expected an absolute path on the node's host");
+    json.required("sha256", command.sha256);
+    json.check(is_sha256(command.sha256), "sha256", "expected 64 lowercase hexadecimal digits");
 }
 
 }  // namespace
@@ -87,110 +56,67 @@ Result<Verb> parse_verb(std::string_view text) {
     const auto* const at = std::ranges::find(kVerbs, text);
     if (at == kVerbs.end()) {
         return fail(ErrorKind::invalid,
-                    fmt::format("/verb: '{}' is not one of {}", text, fmt::join(kVerbs, ", ")));
+                    fmt::format("'{}' is not one of {}", text, fmt::join(kVerbs, ", ")));
     }
     return static_cast<Verb>(at - kVerbs.begin());
 }
 
+void members(auto& json, Command& command) {
+    constexpr std::size_t kLongestPurpose = 128;
+    json.required("id", command.id);
+    json.check(is_id(command.id), "id",
+               "expected 1 to 64 characters from a-z, A-Z, 0-9, '-', '_' and '.'");
+    json.required("verb", as_word(command.verb, parse_verb));
+    if (json.has("reason", command.verb != Verb::claim)) {
+        json("reason", command.reason);
+    }
+    // It becomes a part of a line of the agent's log.
+    json.check(is_line(command.reason, kLongestReason), "reason",
+               fmt::format("expected one line of at most {} bytes", kLongestReason));
+    json.if_any("expected_incarnation", command.expected_incarnation);
+    json.if_any("epoch", command.epoch);
+    json.check(command.epoch != 0U, "epoch", "expected 1 or more");
+    json.check(command.epoch || command.verb != Verb::claim, "epoch",
+               "the verb claim requires the coordinator's epoch");
+    json.if_any("expires", in_millis(command.expires));
+    if (json.has("allow_unavailable", command.epoch && command.verb == Verb::restart)) {
+        json("allow_unavailable", command.allow_unavailable);
+    }
+    json.if_any("force_after_seconds", command.force_after);
+    const auto seconds = command.force_after ? command.force_after->count() : 1;
+    json.check(seconds >= 1 && seconds <= 86'400, "force_after_seconds", "expected 1 to 86400");
+    binary_members(json, command);
+    json.if_any("stopped_for", command.stopped_for);
+    json.check(!command.stopped_for ||
+                   (command.verb == Verb::stop && is_line(*command.stopped_for, kLongestPurpose)),
+               "stopped_for", "expected one line of at most 128 bytes, with the verb stop");
+    json.no_others();
+}
+
+void members(auto& json, CommandState& command) {
+    json("id", command.id);
+    json("verb", command.verb);
+    json("by", command.by);
+    json.required("state", command.state);
+    json.if_any("message", command.message);
+}
+
 std::string to_json(const Command& command) {
-    Json::Value json;
-    json["id"] = command.id;
-    json["verb"] = std::string(to_string(command.verb));
-    if (command.verb != Verb::claim) {
-        json["reason"] = command.reason;
-    }
-    if (command.expected_incarnation) {
-        json["expected_incarnation"] = *command.expected_incarnation;
-    }
-    if (command.epoch) {
-        json["epoch"] = Json::UInt64{*command.epoch};
-        if (command.verb == Verb::restart) {
-            json["allow_unavailable"] = command.allow_unavailable;
-        }
-    }
-    if (command.force_after) {
-        json["force_after_seconds"] = Json::Int64{command.force_after->count()};
-    }
-    if (command.verb == Verb::upgrade_agent) {
-        json["binary"] = command.binary;
-        json["sha256"] = command.sha256;
-    }
-    if (command.expires) {
-        json["expires"] = to_rfc3339(*command.expires, true);
-    }
-    if (command.stopped_for) {
-        json["stopped_for"] = *command.stopped_for;
-    }
-    return ballast::to_json(json);
+    return ballast::to_json(to_object(command));
 }
 
 Result<Command> parse_command(std::string_view json) {
-    TRY(const auto root, parse_json(json));
-    const JsonView view(root);
-    TRY_VOID(
-        view.only({"id", "verb", "reason", "expected_incarnation", "epoch", "force_after_seconds",
-                   "binary", "sha256", "expires", "allow_unavailable", "stopped_for"}));
-    Command command;
-    TRY(command.id, view.string("id"));
-    if (!is_id(command.id)) {
-        return fail(ErrorKind::invalid,
-                    "/id: expected 1 to 64 characters from a-z, A-Z, 0-9, '-', '_' and '.'");
-    }
-    TRY(const auto verb, view.string("verb"));
-    TRY(command.verb, parse_verb(verb));
-    TRY(command.reason, view.string_or("reason", ""));
-    // It becomes a part of a line of the agent's log.
-    if (!is_line(command.reason, kLongestReason)) {
-        return fail(ErrorKind::invalid,
-                    fmt::format("/reason: expected one line of at most {} bytes", kLongestReason));
-    }
-    if (view.has("expected_incarnation")) {
-        TRY(command.expected_incarnation, view.string("expected_incarnation"));
-    }
-    if (view.has("epoch")) {
-        TRY(const auto epoch, view.integer("epoch"));
-        if (epoch < 1) {
-            return fail(ErrorKind::invalid, "/epoch: expected 1 or more");
-        }
-        command.epoch = static_cast<std::uint64_t>(epoch);
-    }
-    if (view.has("expires")) {
-        TRY(const auto expires, view.string("expires"));
-        TRY(command.expires, parse_rfc3339(expires));
-    }
-    TRY(command.allow_unavailable, view.boolean_or("allow_unavailable", false));
-    if (command.verb == Verb::claim && !command.epoch) {
-        return fail(ErrorKind::invalid, "/epoch: the verb claim requires the coordinator's epoch");
-    }
-    TRY_VOID(parse_force_after(view, command));
-    TRY_VOID(parse_binary(view, command));
-    TRY_VOID(parse_stopped_for(view, command));
-    return command;
+    return read_message<Command>(json);
 }
 
 Json::Value to_json_value(const CommandState& command, Json::Value node) {
-    Json::Value json;
-    json["id"] = command.id;
-    json["verb"] = command.verb;
-    json["by"] = command.by;
-    json["state"] = command.state;
-    if (!command.message.empty()) {
-        json["message"] = command.message;
-    }
+    auto json = to_object(command);
     json["node"] = std::move(node);
     return json;
 }
 
 Result<CommandState> read_command_state(std::string_view json) {
-    TRY(const auto root, parse_json(json));
-    const JsonView view(root);
-    CommandState command;
-    TRY(command.id, view.string_or("id", ""));
-    TRY(command.verb, view.string_or("verb", ""));
-    TRY(command.by, view.string_or("by", ""));
-    TRY(command.state, view.string("state"));
-    TRY(command.message, view.string_or("message", ""));
-    return command;
+    return read_message<CommandState>(json);
 }
 
 }  // namespace ballast::agent_api

@@ -1,51 +1,53 @@
 #include "common/agent_api/quorum_recovery.hpp"
 
-#include <json/value.h>
-
 #include <utility>
 
-#include "common/base/json.hpp"
+#include "common/agent_api/members.hpp"
 
 namespace ballast::agent_api {
 namespace {
 
-Json::Value file_sizes_json(const std::map<std::string, std::int64_t>& sizes) {
-    Json::Value out = Json::arrayValue;
-    for (const auto& [name, bytes] : sizes) {
-        auto& file = out.append(Json::objectValue);
-        file["name"] = name;
-        file["bytes"] = Json::Int64{bytes};
-    }
-    return out;
-}
-
-Result<std::map<std::string, std::int64_t>> read_file_sizes(const JsonView& view, const char* key) {
-    std::map<std::string, std::int64_t> sizes;
-    TRY(const auto files, view.objects(key));
-    for (const auto& file : files) {
-        TRY(const auto name, file.string("name"));
-        TRY(sizes[name], file.integer("bytes"));
-    }
-    return sizes;
+auto as_file_sizes(std::map<std::string, std::int64_t>& sizes) {
+    return Entries{sizes, [](auto& json, auto& name, auto& bytes) {
+                       json.required("name", name);
+                       json.required("bytes", bytes);
+                   }};
 }
 
 }  // namespace
 
+void members(auto& json, LogPosition& position) {
+    json.required("epoch", position.epoch);
+    json.required("offset", position.offset);
+    json.check(position.epoch >= 0 && std::in_range<std::int32_t>(position.epoch), "epoch",
+               "is out of range");
+    json.check(position.offset >= 0, "offset", "is out of range");
+}
+
+void members(auto& json, MetadataLogReport& report) {
+    members(json, report.end);
+    json.required("directory", report.directory);
+    json.required("last_write_ms", report.last_write_ms);
+    json.required("highest_epoch", report.highest_epoch);
+    json.required("joined_epoch", report.joined_epoch);
+    json.if_any("voters", Entries{report.voters, [](auto& voter, auto& id, auto& directory) {
+                                      voter.required("id", id);
+                                      voter.required("directory", directory);
+                                  }});
+    json("blocked", report.is_blocked);
+    json("has_partitions", report.has_partitions);
+    json("files", as_file_sizes(report.files));
+    json("received", as_file_sizes(report.received));
+    json("out_of_sync", report.out_of_sync);
+    json("without_replica", report.without_replica);
+}
+
 Json::Value to_json_value(const LogPosition& position) {
-    Json::Value out;
-    out["epoch"] = Json::Int64{position.epoch};
-    out["offset"] = Json::Int64{position.offset};
-    return out;
+    return to_object(position);
 }
 
 Result<LogPosition> read_log_position(const Json::Value& object) {
-    LogPosition position;
-    TRY(position.epoch, JsonView(object).integer("epoch"));
-    TRY(position.offset, JsonView(object).integer("offset"));
-    if (position.epoch < 0 || !std::in_range<std::int32_t>(position.epoch) || position.offset < 0) {
-        return fail(ErrorKind::invalid, "the epoch or the offset is out of range");
-    }
-    return position;
+    return from_object<LogPosition>(object);
 }
 
 std::string missed_recovery_remedy(const std::string& node, bool is_broker) {
@@ -58,46 +60,11 @@ std::string missed_recovery_remedy(const std::string& node, bool is_broker) {
 }
 
 Json::Value to_json_value(const MetadataLogReport& report) {
-    auto out = to_json_value(report.end);
-    out["directory"] = report.directory;
-    out["last_write_ms"] = Json::Int64{report.last_write_ms};
-    out["highest_epoch"] = Json::Int64{report.highest_epoch};
-    out["joined_epoch"] = Json::Int64{report.joined_epoch};
-    for (const auto& [id, directory] : report.voters) {
-        auto& voter = out["voters"].append(Json::objectValue);
-        voter["id"] = Json::Int64{id};
-        voter["directory"] = directory;
-    }
-    out["blocked"] = report.is_blocked;
-    out["has_partitions"] = report.has_partitions;
-    out["files"] = file_sizes_json(report.files);
-    out["received"] = file_sizes_json(report.received);
-    out["out_of_sync"] = text_array(report.out_of_sync);
-    out["without_replica"] = text_array(report.without_replica);
-    return out;
+    return to_object(report);
 }
 
 Result<MetadataLogReport> read_metadata_log_report(std::string_view json) {
-    TRY(const auto root, parse_json(json, {.bytes = json.size()}));
-    const JsonView view(root);
-    MetadataLogReport report;
-    TRY(report.end, read_log_position(root));
-    TRY(report.directory, view.string("directory"));
-    TRY(report.last_write_ms, view.integer("last_write_ms"));
-    TRY(report.highest_epoch, view.integer("highest_epoch"));
-    TRY(report.joined_epoch, view.integer("joined_epoch"));
-    TRY(const auto voters, view.objects("voters"));
-    for (const auto& voter : voters) {
-        TRY(const auto id, voter.integer("id"));
-        TRY(report.voters[id], voter.string("directory"));
-    }
-    TRY(report.is_blocked, view.boolean_or("blocked", false));
-    TRY(report.has_partitions, view.boolean_or("has_partitions", false));
-    TRY(report.files, read_file_sizes(view, "files"));
-    TRY(report.received, read_file_sizes(view, "received"));
-    TRY(report.out_of_sync, view.strings("out_of_sync"));
-    TRY(report.without_replica, view.strings("without_replica"));
-    return report;
+    return read_message<MetadataLogReport>(json, {.bytes = json.size()});
 }
 
 }  // namespace ballast::agent_api

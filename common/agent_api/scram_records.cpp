@@ -1,70 +1,49 @@
 #include "common/agent_api/scram_records.hpp"
 
-#include <json/value.h>
-
-#include <utility>
-
+#include "common/agent_api/members.hpp"
 #include "common/base/base64.hpp"
-#include "common/base/json.hpp"
 
 namespace ballast::agent_api {
 namespace {
 
-Result<std::string> read_base64_member(const JsonView& entry, const char* name) {
-    TRY(const auto text, entry.string(name));
-    auto bytes = from_base64(text);
-    if (!bytes) {
-        return fail(ErrorKind::invalid, std::string("/records: this is not Base64: ") + name);
-    }
-    return *std::move(bytes);
+auto in_base64(std::string& bytes) {
+    return Converted{bytes, to_base64, [](const std::string& text) {
+                         const auto decoded = from_base64(text);
+                         return decoded ? Result<std::string>(*decoded)
+                                        : fail(ErrorKind::invalid, "expected Base64");
+                     }};
+}
+
+auto as_number(kafka::ScramMechanism& mechanism) {
+    return Converted{mechanism, [](auto known) { return static_cast<std::int8_t>(known); },
+                     [](auto number) { return static_cast<kafka::ScramMechanism>(number); }};
 }
 
 }  // namespace
 
+void members(auto& json, kafka::StoredScram& stored) {
+    const auto record_members = [](auto& entry, kafka::ScramKey& key, kafka::ScramRecord& record) {
+        entry.required("user", key.first);
+        entry.required("mechanism", as_number(key.second));
+        entry.required("salt", in_base64(record.salt));
+        entry.required("stored_key", in_base64(record.stored_key));
+        entry.required("iterations", record.iterations);
+        entry.required("offset", record.offset);
+        entry("removed", record.is_removed);
+        entry("loaded", record.is_loaded);
+        entry("overwrote", record.overwrote);
+    };
+    json.required("snapshot_end", stored.snapshot_end);
+    json.required("end_offset", stored.end_offset);
+    json("records", Entries{stored.records, record_members});
+}
+
 Json::Value scram_records_json(const kafka::StoredScram& stored) {
-    Json::Value out;
-    out["snapshot_end"] = Json::Int64{stored.snapshot_end};
-    out["end_offset"] = Json::Int64{stored.end_offset};
-    out["records"] = Json::arrayValue;
-    for (const auto& [key, record] : stored.records) {
-        auto& entry = out["records"].append(Json::objectValue);
-        entry["user"] = key.first;
-        entry["mechanism"] = int{std::to_underlying(key.second)};
-        entry["salt"] = to_base64(record.salt);
-        entry["stored_key"] = to_base64(record.stored_key);
-        entry["iterations"] = record.iterations;
-        entry["offset"] = Json::Int64{record.offset};
-        entry["removed"] = record.is_removed;
-        entry["loaded"] = record.is_loaded;
-        entry["overwrote"] = record.overwrote;
-    }
-    return out;
+    return to_object(stored);
 }
 
 Result<kafka::StoredScram> read_scram_records(std::string_view json) {
-    TRY(const auto root, parse_json(json, {.bytes = json.size()}));
-    const JsonView view(root);
-    kafka::StoredScram stored;
-    TRY(stored.snapshot_end, view.integer("snapshot_end"));
-    TRY(stored.end_offset, view.integer("end_offset"));
-    TRY(const auto entries, view.objects("records"));
-    for (const auto& entry : entries) {
-        TRY(const auto user, entry.string("user"));
-        TRY(const auto mechanism, entry.integer("mechanism"));
-        TRY(const auto iterations, entry.integer("iterations"));
-        if (!std::in_range<std::int8_t>(mechanism) || !std::in_range<std::int32_t>(iterations)) {
-            return fail(ErrorKind::invalid, "/records: a number is out of range");
-        }
-        auto& record = stored.records[{user, static_cast<kafka::ScramMechanism>(mechanism)}];
-        record.iterations = static_cast<std::int32_t>(iterations);
-        TRY(record.salt, read_base64_member(entry, "salt"));
-        TRY(record.stored_key, read_base64_member(entry, "stored_key"));
-        TRY(record.offset, entry.integer("offset"));
-        TRY(record.is_removed, entry.boolean_or("removed", false));
-        TRY(record.is_loaded, entry.boolean_or("loaded", true));
-        TRY(record.overwrote, entry.boolean_or("overwrote", false));
-    }
-    return stored;
+    return read_message<kafka::StoredScram>(json, {.bytes = json.size()});
 }
 
 }  // namespace ballast::agent_api
