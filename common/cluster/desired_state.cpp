@@ -1,9 +1,8 @@
 #include "common/cluster/desired_state.hpp"
 
 #include <fmt/format.h>
-#include <json/value.h>
 #include <algorithm>
-#include "common/base/json.hpp"
+#include "common/agent_api/members.hpp"
 #include "common/base/text.hpp"
 #include "common/net/address.hpp"
 
@@ -16,26 +15,18 @@ std::filesystem::path desired_state_file(const NodeFolder& node) {
 
 }  // namespace
 
+void members(auto& json, DesiredState& state) {
+    json.within("generation", state.generation, 0, kHighestGeneration);
+    json.required("configuration", state.configuration);
+    json("members", state.members);
+}
+
 Json::Value to_json_value(const DesiredState& state) {
-    Json::Value out;
-    out["generation"] = state.generation;
-    out["configuration"] = state.configuration;
-    out["members"] = state.members;
-    return out;
+    return agent_api::to_object(state);
 }
 
 Result<DesiredState> parse_desired_state(std::string_view json) {
-    TRY(const auto root, parse_json(json, {.bytes = kLargestDesiredState}));
-    const JsonView view(root);
-    TRY(const auto generation, view.integer("generation"));
-    if (generation < 0 || generation > kHighestGeneration) {
-        return fail(ErrorKind::invalid,
-                    fmt::format("/generation: must be from 0 to {}", kHighestGeneration));
-    }
-    DesiredState state{.generation = static_cast<int>(generation)};
-    TRY(state.configuration, view.string("configuration"));
-    TRY(state.members, view.string_or("members", ""));
-    return state;
+    return agent_api::read_message<DesiredState>(json, {.bytes = kLargestDesiredState});
 }
 
 Result<DesiredState> read_desired_state(const NodeFolder& node) {
