@@ -18,20 +18,6 @@ double seconds(std::chrono::nanoseconds time) {
     return std::chrono::duration<double>(time).count();
 }
 
-Json::Value to_array(std::span<const document::Problem> problems) {
-    Json::Value out(Json::arrayValue);
-    for (const auto& problem : problems) {
-        Json::Value one;
-        one["line"] = problem.line;
-        one["column"] = problem.column;
-        one["key"] = problem.key;
-        one["message"] = problem.message;
-        one["hint"] = problem.hint;
-        out.append(std::move(one));
-    }
-    return out;
-}
-
 // With its first sample as /metrics writes it.
 Json::Value to_value(const metrics::Family& family) {
     auto first = family;
@@ -63,10 +49,20 @@ Json::Value to_value(const metrics::RuleCheck::OfRule& rule) {
 
 }  // namespace
 
+Json::Value problem_json(const document::Problem& problem) {
+    Json::Value out;
+    out["line"] = problem.line;
+    out["column"] = problem.column;
+    out["key"] = problem.key;
+    out["message"] = problem.message;
+    out["hint"] = problem.hint;
+    return out;
+}
+
 Json::Value wrong_rules(std::span<const document::Problem> problems) {
     Json::Value out;
     out["valid"] = false;
-    out["problems"] = to_array(problems);
+    out["problems"] = json_array(problems, problem_json);
     return out;
 }
 
@@ -76,7 +72,7 @@ Json::Value checked_rules(std::span<const document::Problem> warnings,
     Json::Value out;
     out["valid"] = true;
     out["problems"] = Json::arrayValue;
-    out["warnings"] = to_array(warnings);
+    out["warnings"] = json_array(warnings, problem_json);
     out["beans"] = Json::UInt64{trial.beans};
     out["checked"] = Json::UInt64{trial.checked};
     out["values"] = Json::UInt64{collected.attributes};

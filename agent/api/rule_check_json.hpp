@@ -10,6 +10,9 @@
 
 namespace ballast::agent {
 
+// It leaves out the name of the file.
+Json::Value problem_json(const document::Problem& problem);
+
 // {"valid":false,"problems":[{"line","column","key","message","hint"}]}.
 Json::Value wrong_rules(std::span<const document::Problem> problems);
 

@@ -4,12 +4,14 @@
 
 #include <cstdio>
 
+#include "agent/api/rule_check_json.hpp"
 #include "agent/commands/verbs.hpp"
 #include "agent/metrics/collection/rule_source.hpp"
 #include "agent/metrics/rules/configuration.hpp"
 #include "agent/node/accepted_document.hpp"
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 #include "common/web_config/web_config.hpp"
 
 namespace ballast::agent {
@@ -51,18 +53,11 @@ FileCheck check_file(const std::string& key, const std::string& file) {
 }
 
 Json::Value to_json_list(const std::vector<Problem>& problems) {
-    Json::Value out(Json::arrayValue);
-    for (const auto& problem : problems) {
-        Json::Value one;
-        one["file"] = problem.file;
-        one["line"] = problem.line;
-        one["column"] = problem.column;
-        one["key"] = problem.key;
-        one["message"] = problem.message;
-        one["hint"] = problem.hint;
-        out.append(std::move(one));
-    }
-    return out;
+    return json_array(problems, [](const Problem& problem) {
+        auto out = problem_json(problem);
+        out["file"] = problem.file;
+        return out;
+    });
 }
 
 }  // namespace
