@@ -26,7 +26,7 @@ namespace ballast::agent_api {
 template <class T>
 concept IsOptional = requires(T value) { value.has_value(); };
 template <class T>
-concept IsDuration = requires(T value) { value.count(); };
+concept IsDuration = requires { T::zero(); };
 template <class T>
 concept IsList = requires(T value) { value.emplace_back(); };
 template <class T>
@@ -67,6 +67,14 @@ inline auto in_millis(std::optional<WallTime>& time) {
                          return at ? std::optional(to_rfc3339(*at, true)) : std::nullopt;
                      },
                      [](const std::optional<std::string>& text) { return parse_rfc3339(*text); }};
+}
+
+// An integer or an enum that is brought into its range instead of being refused.
+template <class T>
+auto clamped(T& value, std::int64_t least, std::int64_t most) {
+    return Converted{
+        value, [](T number) { return static_cast<std::int64_t>(number); },
+        [=](std::int64_t number) { return static_cast<T>(std::clamp(number, least, most)); }};
 }
 
 std::unexpected<Error> unknown_word(std::string_view word);
@@ -118,6 +126,8 @@ class MemberWriter {
     void as_hex(const char* name, std::uint64_t value) { out_[name] = fmt::format("{:#x}", value); }
     // An object that has no struct of its own: `inner_members(json)` names its members.
     void object(const char* name, auto inner_members) { out_[name] = write(inner_members); }
+    // Members that a pair of functions puts into this object, and reads from it.
+    void delegate(auto& value, auto put, auto /*read_value*/) { put(value, out_); }
     // The condition for members that are there only at times. A reader looks for `name` instead.
     static bool has(const char* /*name*/, bool is_written) { return is_written; }
     void check(bool /*is_valid*/, const char* /*name*/, std::string_view /*problem*/) {}
@@ -231,6 +241,11 @@ class MemberReader {
             result_ = read_inner(name, inner_members);
         }
     }
+    void delegate(auto& value, auto /*put*/, auto read_value) {
+        if (result_) {
+            result_ = read_delegated(value, read_value);
+        }
+    }
     bool has(const char* name, bool is_written);
     // Fails with "/name: problem" unless the member is valid.
     void check(bool is_valid, const char* name, std::string_view problem);
@@ -261,6 +276,11 @@ class MemberReader {
     Result<void> read_member(const char* name, WallTime& value) const;
     Result<void> read_member(const char* name, std::optional<WallTime>& value) const;
     Result<void> read_member(const char* name, Json::Value& value) const;
+
+    Result<void> read_delegated(auto& value, auto read_value) const {
+        TRY(value, read_value(json_));
+        return {};
+    }
 
     Result<void> read_inner(const char* name, auto inner_members) const {
         TRY_VOID(view_.object(name));
