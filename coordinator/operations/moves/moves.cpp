@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <map>
 
-#include "common/base/json.hpp"
+#include "common/agent_api/members.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/operations/moves/move_survey.hpp"
 #include "coordinator/plan/placement/rebalance_plan.hpp"
@@ -16,6 +16,7 @@ namespace ballast::coordinator {
 namespace {
 
 using Ids = std::vector<std::int32_t>;
+using DiskMoveList = std::shared_ptr<const std::vector<DiskMove>>;
 
 // "3 0,1,2 0,1,4 1000": a journal's row may have 10,000 of them.
 std::string to_line(const PartitionMove& move) {
@@ -43,7 +44,7 @@ Result<PartitionMove> parse_line(const std::string& topic, std::string_view line
     const auto bytes = parse_integer(parts.back());
     if (!partition || !from || !to || !bytes) {
         return fail(ErrorKind::invalid,
-                    fmt::format("/moves/topics/{}: '{}' is not a valid move", topic, line));
+                    fmt::format("'{}' is not a valid move for topic {}", line, topic));
     }
     return PartitionMove{.topic = topic,
                          .partition = static_cast<std::int32_t>(*partition),
@@ -53,7 +54,7 @@ Result<PartitionMove> parse_line(const std::string& topic, std::string_view line
 }
 
 // "3 7 0 1 1000": partition, broker, both directories by their places, bytes.
-void put_disk_moves(const std::vector<DiskMove>& moves, Json::Value& out) {
+void put_disk_moves(const DiskMoveList& moves, Json::Value& out) {
     std::map<std::string, Json::ArrayIndex> places;
     const auto place = [&](const std::string& path) {
         const auto [at, is_new] = places.try_emplace(path, places.size());
@@ -62,7 +63,7 @@ void put_disk_moves(const std::vector<DiskMove>& moves, Json::Value& out) {
         }
         return at->second;
     };
-    for (const auto& move : moves) {
+    for (const auto& move : *moves) {
         const auto from = place(move.from);
         const auto to = place(move.to);
         auto& topic = out["on_disks"][move.topic];
@@ -71,7 +72,7 @@ void put_disk_moves(const std::vector<DiskMove>& moves, Json::Value& out) {
     }
 }
 
-Result<std::vector<DiskMove>> read_disk_moves(const Json::Value& value) {
+Result<DiskMoveList> read_disk_moves(const Json::Value& value) {
     TRY(const auto directories, JsonView(value).strings("directories"));
     TRY(const auto topics, JsonView(value).object("on_disks"));
     const auto known = std::ssize(directories);
@@ -85,9 +86,8 @@ Result<std::vector<DiskMove>> read_disk_moves(const Json::Value& value) {
             }
             if (numbers.size() != 5 || std::ranges::min(numbers) < 0 ||
                 std::max(numbers[2], numbers[3]) >= known) {
-                return fail(
-                    ErrorKind::invalid,
-                    fmt::format("/moves/on_disks/{}: '{}' is not a valid move", topic, line));
+                return fail(ErrorKind::invalid,
+                            fmt::format("/on_disks/{}: '{}' is not a valid move", topic, line));
             }
             moves.push_back({.topic = topic,
                              .partition = static_cast<std::int32_t>(numbers[0]),
@@ -97,47 +97,33 @@ Result<std::vector<DiskMove>> read_disk_moves(const Json::Value& value) {
                              .broker = static_cast<std::int32_t>(numbers[1])});
         }
     }
-    return moves;
+    return std::make_shared<const std::vector<DiskMove>>(std::move(moves));
 }
 
-Json::Value request_value(const RebalanceOptions& request) {
-    return json_object({{"leave", text_array(request.leave)},
-                        {"exclude", text_array(request.exclude)},
-                        {"topic", request.topic},
-                        {"replicas", request.replicas},
-                        {"leaders", request.leaders},
-                        {"disks", request.disks},
-                        {"empty", request.empty},
-                        {"accept_fewer_replicas", request.accepts_fewer_replicas},
-                        {"only_required", request.only_required}});
+auto as_id_list(Ids& ids) {
+    return agent_api::Converted{
+        ids, [](const Ids& all) { return fmt::format("{}", fmt::join(all, ",")); },
+        [](const std::string& text) {
+            const auto all = text.empty() ? Ids{} : parse_ids(text);
+            return all ? Result<Ids>(*all)
+                       : fail(ErrorKind::invalid, "must be a list of broker IDs");
+        }};
 }
 
-Result<RebalanceOptions> read_stored_request(const JsonView& view) {
-    RebalanceOptions request;
-    TRY(request.leave, view.strings("leave"));
-    TRY(request.exclude, view.strings("exclude"));
-    TRY(request.topic, view.string("topic"));
-    TRY(const auto replicas, view.integer("replicas"));
-    request.replicas = static_cast<int>(replicas);
-    TRY(request.leaders, view.boolean_or("leaders", false));
-    TRY(request.disks, view.boolean_or("disks", false));
-    TRY(request.empty, view.string("empty"));
-    TRY(request.accepts_fewer_replicas, view.boolean_or("accept_fewer_replicas", false));
-    TRY(request.only_required, view.boolean_or("only_required", false));
-    return request;
+auto as_lines(MoveList& moves) {
+    return agent_api::Converted{
+        moves, [](const MoveList& all) { return moves_by_topic(*all); },
+        [](const LinesByTopic& topics) -> Result<MoveList> {
+            TRY(auto all, read_moves_by_topic(topics));
+            return std::make_shared<const std::vector<PartitionMove>>(std::move(all));
+        }};
 }
 
-Result<void> read_rounds(const JsonView& view, Moves& moves) {
-    TRY(const auto round, view.integer("current"));
-    TRY(const auto later, view.integer("later"));
-    moves.round = static_cast<int>(round);
-    moves.later = static_cast<std::size_t>(std::max<std::int64_t>(later, 0));
-    if (view.has("request")) {
-        TRY(const auto stored, view.object("request"));
-        TRY(auto request, read_stored_request(stored));
-        moves.request = std::make_shared<const RebalanceOptions>(std::move(request));
-    }
-    return {};
+auto as_copy(std::shared_ptr<const RebalanceOptions>& request) {
+    return agent_api::Converted{request, [](const auto& shared) { return *shared; },
+                                [](const RebalanceOptions& copy) {
+                                    return std::make_shared<const RebalanceOptions>(copy);
+                                }};
 }
 
 }  // namespace
@@ -155,19 +141,17 @@ std::int64_t Moves::bytes() const {
     return sum;
 }
 
-Json::Value moves_by_topic(const std::vector<PartitionMove>& moves) {
-    Json::Value out(Json::objectValue);
+LinesByTopic moves_by_topic(const std::vector<PartitionMove>& moves) {
+    LinesByTopic topics;
     for (const auto& move : moves) {
-        out[move.topic].append(to_line(move));
+        topics[move.topic].push_back(to_line(move));
     }
-    return out;
+    return topics;
 }
 
-Result<std::vector<PartitionMove>> read_moves_by_topic(const Json::Value& value) {
+Result<std::vector<PartitionMove>> read_moves_by_topic(const LinesByTopic& topics) {
     std::vector<PartitionMove> all;
-    TRY(const auto topics, JsonView(value).object("topics"));
-    for (const auto& topic : value["topics"].getMemberNames()) {
-        TRY(const auto lines, topics.strings(topic.c_str()));
+    for (const auto& [topic, lines] : topics) {
         for (const auto& line : lines) {
             TRY(auto move, parse_line(topic, line));
             all.push_back(std::move(move));
@@ -176,49 +160,44 @@ Result<std::vector<PartitionMove>> read_moves_by_topic(const Json::Value& value)
     return all;
 }
 
+void members(auto& json, RebalanceOptions& request) {
+    json("leave", request.leave);
+    json("exclude", request.exclude);
+    json.required("topic", request.topic);
+    json.required("replicas", request.replicas);
+    json("leaders", request.leaders);
+    json("disks", request.disks);
+    json.required("empty", request.empty);
+    json("accept_fewer_replicas", request.accepts_fewer_replicas);
+    json("only_required", request.only_required);
+}
+
+void members(auto& json, Moves& moves) {
+    json.required("limit", moves.limit);
+    json("back", moves.back);
+    json.required("limited_brokers", as_id_list(moves.limited_brokers));
+    json("limited_topics", moves.limited_topics);
+    json.required("topics", as_lines(moves.all));
+    if (json.has("on_disks", moves.on_disks != nullptr)) {
+        json.delegate(moves.on_disks, put_disk_moves, read_disk_moves);
+    }
+    if (json.has("rounds", moves.round > 1 || moves.later > 0)) {
+        json.object("rounds", [&](auto& rounds) {
+            rounds.required("current", moves.round);
+            rounds.required("later", agent_api::clamped(moves.later, 0, INT64_MAX));
+            if (rounds.has("request", moves.request && moves.request->given.empty())) {
+                rounds("request", as_copy(moves.request));
+            }
+        });
+    }
+}
+
 Json::Value to_json_value(const Moves& moves) {
-    Json::Value out;
-    out["limit"] = Json::Int64{moves.limit};
-    out["back"] = moves.back;
-    out["limited_brokers"] = fmt::format("{}", fmt::join(moves.limited_brokers, ","));
-    out["limited_topics"] = moves.limited_topics;
-    out["topics"] = moves_by_topic(*moves.all);
-    if (moves.on_disks) {
-        put_disk_moves(*moves.on_disks, out);
-    }
-    if (moves.round > 1 || moves.later > 0) {
-        out["rounds"]["current"] = moves.round;
-        out["rounds"]["later"] = Json::UInt64{moves.later};
-        if (moves.request && moves.request->given.empty()) {
-            out["rounds"]["request"] = request_value(*moves.request);
-        }
-    }
-    return out;
+    return agent_api::to_object(moves);
 }
 
 Result<Moves> read_moves(const Json::Value& value) {
-    const JsonView view(value);
-    Moves moves;
-    TRY(moves.limit, view.integer("limit"));
-    TRY(moves.back, view.boolean_or("back", false));
-    TRY(moves.limited_topics, view.boolean_or("limited_topics", false));
-    TRY(const auto brokers, view.string("limited_brokers"));
-    const auto limited = brokers.empty() ? Ids{} : parse_ids(brokers);
-    if (!limited) {
-        return fail(ErrorKind::invalid, "/moves/limited_brokers: must be a list of broker IDs");
-    }
-    moves.limited_brokers = *limited;
-    TRY(auto all, read_moves_by_topic(value));
-    moves.all = std::make_shared<const std::vector<PartitionMove>>(std::move(all));
-    if (view.has("on_disks")) {
-        TRY(auto on_disks, read_disk_moves(value));
-        moves.on_disks = std::make_shared<const std::vector<DiskMove>>(std::move(on_disks));
-    }
-    if (view.has("rounds")) {
-        TRY(const auto rounds, view.object("rounds"));
-        TRY_VOID(read_rounds(rounds, moves));
-    }
-    return moves;
+    return agent_api::from_object<Moves>(value);
 }
 
 Result<std::int64_t> read_move_limit(const Json::Value& limit) {

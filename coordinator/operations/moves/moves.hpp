@@ -5,7 +5,9 @@
 #include <json/forwards.h>
 
 #include <cstdint>
+#include <map>
 #include <memory>
+#include <string>
 #include <vector>
 
 #include "common/base/result.hpp"
@@ -40,9 +42,10 @@ struct Moves {
     bool operator==(const Moves&) const = default;
 };
 
-Json::Value moves_by_topic(const std::vector<PartitionMove>& moves);
-// Reads them from the member "topics". Errors: invalid.
-Result<std::vector<PartitionMove>> read_moves_by_topic(const Json::Value& value);
+using LinesByTopic = std::map<std::string, std::vector<std::string>>;
+LinesByTopic moves_by_topic(const std::vector<PartitionMove>& moves);
+// Errors: invalid.
+Result<std::vector<PartitionMove>> read_moves_by_topic(const LinesByTopic& topics);
 
 Json::Value to_json_value(const Moves& moves);
 // Errors: invalid.
