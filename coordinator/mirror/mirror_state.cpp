@@ -6,11 +6,16 @@
 #include <algorithm>
 #include <array>
 
-#include "common/base/json.hpp"
+#include "common/agent_api/members.hpp"
 #include "common/base/text.hpp"
 #include "common/kafka/mirror_topic_name.hpp"
 
 namespace ballast::mirror {
+
+using agent_api::Entries;
+using agent_api::read_object;
+using agent_api::to_object;
+
 namespace {
 
 constexpr std::array<std::string_view, 5> kPhases{"copying", "cutting-over", "cut-over",
@@ -19,85 +24,87 @@ constexpr std::array<std::string_view, 5> kPhases{"copying", "cutting-over", "cu
 // The bound keeps sums and conversions to a clock's nanoseconds from overflowing.
 constexpr Millis kLatest = 7'000'000'000'000;
 
-Result<std::int64_t> read_time(const JsonView& view, const char* key) {
-    TRY(const auto time, view.integer_or(key, 0));
-    return std::clamp<Millis>(time, 0, kLatest);
+auto as_time(Millis& time) {
+    return agent_api::clamped(time, 0, kLatest);
 }
 
-Result<void> read_definition(const JsonView& view, Definition& definition) {
-    TRY(definition.bootstrap, view.string("bootstrap"));
-    TRY(definition.cluster_id, view.string("cluster_id"));
-    TRY(definition.topics, view.string("topics"));
-    TRY(definition.groups, view.string("groups"));
-    TRY(definition.user, view.string("user"));
-    return {};
+auto phase_members(Phase& phase, Millis& since) {
+    return [&](auto& json) {
+        json.required("phase", agent_api::one_of(phase, kPhases));
+        json.if_any("since", as_time(since));
+    };
 }
 
-Result<void> read_phase(const JsonView& view, MirrorState& state) {
-    TRY(const auto name, view.string("phase"));
-    const auto* const found = std::ranges::find(kPhases, name);
-    if (found == kPhases.end()) {
-        return fail(ErrorKind::invalid, "/phase: is not known to this version of Ballast");
-    }
-    state.phase = static_cast<Phase>(found - kPhases.begin());
-    TRY(state.phase_since, read_time(view, "since"));
-    return {};
+}  // namespace
+
+void members(auto& json, Definition& definition) {
+    json.required("bootstrap", definition.bootstrap);
+    json.required("cluster_id", definition.cluster_id);
+    json.required("topics", definition.topics);
+    json.required("groups", definition.groups);
+    json.required("user", definition.user);
 }
 
-Result<void> read_reading(const JsonView& view, Reading& reading) {
-    TRY(reading.written, read_time(view, "written"));
-    TRY(reading.measured, read_time(view, "measured"));
-    TRY(reading.translated, read_time(view, "translated"));
-    TRY(reading.records, view.integer("records"));
-    TRY(reading.seconds, view.integer("seconds"));
-    TRY(reading.is_running, view.boolean_or("running", false));
-    TRY(reading.reaches_source, view.boolean_or("reaches_source", false));
-    TRY(reading.failure, view.string("failure"));
-    TRY(const auto problems, view.objects("problems"));
-    for (const auto& entry : problems) {
-        auto& problem = reading.problems.emplace_back();
-        TRY(problem.code, entry.string("code"));
-        TRY(problem.message, entry.string("message"));
-    }
-    return {};
+void members(auto& json, Problem& problem) {
+    json.required("code", problem.code);
+    json.required("message", problem.message);
 }
 
-Result<void> read_mirrored_topic(const JsonView& view, MirroredTopic& topic) {
-    TRY(topic.name, view.string("name"));
-    TRY(topic.source_id, view.string("source_id"));
-    TRY(topic.partitions, view.integer("partitions"));
-    TRY(topic.tombstone_ms, view.integer("tombstone_ms"));
-    TRY(topic.is_created, view.boolean_or("created", false));
-    TRY(topic.has_append_time, view.boolean_or("append_time", false));
-    TRY(const auto deferred, view.objects("deferred"));
-    for (const auto& entry : deferred) {
-        TRY(const auto key, entry.string("key"));
-        TRY(topic.deferred[key].during, entry.string("during"));
-        TRY(topic.deferred[key].after, entry.string("after"));
-    }
-    return {};
+void members(auto& json, Reading& reading) {
+    json("written", as_time(reading.written));
+    json("measured", as_time(reading.measured));
+    json("translated", as_time(reading.translated));
+    json.required("records", reading.records);
+    json.required("seconds", reading.seconds);
+    json("running", reading.is_running);
+    json("reaches_source", reading.reaches_source);
+    json.required("failure", reading.failure);
+    json.if_any("problems", reading.problems);
 }
 
-Result<void> read_progress(const JsonView& view, TopicProgress& progress) {
-    TRY(progress.deleted, view.integer("deleted"));
-    TRY(progress.doubt, view.string("doubt"));
-    TRY(progress.began, read_time(view, "began"));
-    TRY(const auto partitions, view.objects("partitions"));
-    for (const auto& entry : partitions) {
-        auto& partition = progress.partitions.emplace_back();
-        TRY(partition.done, entry.integer("done"));
-        TRY(partition.waits_since, read_time(entry, "waits"));
-        TRY(partition.target_end, entry.integer("target_end"));
-        TRY(partition.behind_since, read_time(entry, "behind"));
-        TRY(const auto tombstones, entry.integer_or("tombstones", 0));
-        partition.tombstones = static_cast<Tombstones>(std::clamp<std::int64_t>(tombstones, 0, 2));
-        TRY(partition.expiring, entry.integer_or("expiring", 0));
-        TRY(partition.expired, entry.integer_or("expired", 0));
-        TRY(partition.explained_start, entry.integer_or("explained_start", 0));
-        TRY(partition.may_differ, entry.boolean_or("may_differ", false));
-    }
-    return {};
+void members(auto& json, MirroredTopic& topic) {
+    json.required("name", topic.name);
+    json.required("source_id", topic.source_id);
+    json.required("partitions", topic.partitions);
+    json.required("tombstone_ms", topic.tombstone_ms);
+    json("created", topic.is_created);
+    json("append_time", topic.has_append_time);
+    json.if_any("deferred", Entries{topic.deferred, [](auto& entry, auto& key, auto& setting) {
+                                        entry.required("key", key);
+                                        entry.required("during", setting.during);
+                                        entry.required("after", setting.after);
+                                    }});
 }
+
+void members(auto& json, TopicProgress::Partition& partition) {
+    json.required("done", partition.done);
+    json("waits", as_time(partition.waits_since));
+    json.required("target_end", partition.target_end);
+    json.if_any("behind", as_time(partition.behind_since));
+    json.if_any("tombstones", agent_api::clamped(partition.tombstones, 0, 2));
+    json.if_any("expiring", partition.expiring);
+    json.if_any("expired", partition.expired);
+    json.if_any("explained_start", partition.explained_start);
+    json.if_any("may_differ", partition.may_differ);
+}
+
+void members(auto& json, TopicProgress& progress) {
+    json.required("deleted", progress.deleted);
+    json.required("doubt", progress.doubt);
+    json.if_any("began", as_time(progress.began));
+    json.if_any("partitions", progress.partitions);
+}
+
+void members(auto& json, Positions& positions) {
+    json.if_any("partitions", Entries{positions, [](auto& entry, auto& number, auto& position) {
+                                          entry.required("partition", number);
+                                          entry.required("source", position.source);
+                                          entry.required("target", position.target);
+                                          entry("exact", position.is_exact);
+                                      }});
+}
+
+namespace {
 
 // `rest` is "ID:TIME". The offsets are one string, because `run` reads many of them in each round.
 Result<void> read_checkpoints(const JsonView& view, const std::string& rest, MirrorState& state) {
@@ -122,24 +129,20 @@ Result<void> read_checkpoints(const JsonView& view, const std::string& rest, Mir
 }
 
 // `rest` is "ID:GROUP".
-Result<void> read_positions(const JsonView& view, const std::string& rest, GroupPositions& groups) {
+Result<void> read_positions(const Json::Value& json, const std::string& rest,
+                            GroupPositions& groups) {
     const auto colon = rest.find(':');
-    auto& positions = groups[rest.substr(colon + 1)][rest.substr(0, colon)];
-    TRY(const auto partitions, view.objects("partitions"));
-    for (const auto& entry : partitions) {
-        TRY(const auto number, entry.integer("partition"));
-        auto& position = positions[static_cast<std::int32_t>(number)];
-        TRY(position.source, entry.integer("source"));
-        TRY(position.target, entry.integer("target"));
-        TRY(position.is_exact, entry.boolean_or("exact", false));
-    }
-    return {};
+    return read_object(json, groups[rest.substr(colon + 1)][rest.substr(0, colon)]);
 }
 
-Result<void> read_share_positions(const JsonView& view, const std::string& rest,
+Result<void> read_share_positions(const Json::Value& json, const std::string& rest,
                                   MirrorState& state) {
     state.share_groups.insert(rest.substr(rest.find(':') + 1));
-    return read_positions(view, rest, state.groups);
+    return read_positions(json, rest, state.groups);
+}
+
+Result<void> read_phase(const Json::Value& json, MirrorState& state) {
+    return agent_api::MemberReader::read(json, "", phase_members(state.phase, state.phase_since));
 }
 
 Result<void> read_lost_topics(const JsonView& view, MirrorState& state) {
@@ -155,23 +158,17 @@ Result<void> read_state_record(const std::string& key, const std::string& text,
     const JsonView view(json);
     const auto kind = key.substr(0, key.find(':'));
     const auto rest = key.substr(std::min(key.size(), kind.size() + 1));
-    return kind == "mirror"     ? read_definition(view, state.definition)
-           : kind == "phase"    ? read_phase(view, state)
-           : kind == "reading"  ? read_reading(view, state.reading)
-           : kind == "topic"    ? read_mirrored_topic(view, state.topics[rest])
-           : kind == "progress" ? read_progress(view, state.progress[rest])
+    return kind == "mirror"     ? read_object(json, state.definition)
+           : kind == "phase"    ? read_phase(json, state)
+           : kind == "reading"  ? read_object(json, state.reading)
+           : kind == "topic"    ? read_object(json, state.topics[rest])
+           : kind == "progress" ? read_object(json, state.progress[rest])
            : kind == "history"  ? read_checkpoints(view, rest, state)
-           : kind == "group"    ? read_positions(view, rest, state.groups)
-           : kind == "share"    ? read_share_positions(view, rest, state)
+           : kind == "group"    ? read_positions(json, rest, state.groups)
+           : kind == "share"    ? read_share_positions(json, rest, state)
            : kind == "loss"     ? read_lost_topics(view, state)
-           : kind == "given"    ? read_positions(view, rest, state.given)
+           : kind == "given"    ? read_positions(json, rest, state.given)
                                 : Result<void>();
-}
-
-void add_unless_zero(Json::Value& out, const char* name, std::int64_t value) {
-    if (value != 0) {
-        out[name] = value;
-    }
 }
 
 }  // namespace
@@ -240,65 +237,23 @@ std::int32_t partition_of_key(std::string_view key) {
 }
 
 void put(Records& records, const Definition& definition) {
-    records["mirror"] = to_json(json_object({{"bootstrap", definition.bootstrap},
-                                             {"cluster_id", definition.cluster_id},
-                                             {"topics", definition.topics},
-                                             {"groups", definition.groups},
-                                             {"user", definition.user}}));
+    records["mirror"] = to_json(to_object(definition));
 }
 
 void put(Records& records, Phase phase, Millis since) {
-    auto out = json_object({{"phase", std::string(to_string(phase))}});
-    add_unless_zero(out, "since", since);
-    records["phase"] = to_json(out);
+    records["phase"] = to_json(agent_api::MemberWriter::write(phase_members(phase, since)));
 }
 
 void put(Records& records, const Reading& reading) {
-    auto out = json_object({{"written", reading.written},
-                            {"measured", reading.measured},
-                            {"translated", reading.translated},
-                            {"records", reading.records},
-                            {"seconds", reading.seconds},
-                            {"running", reading.is_running},
-                            {"reaches_source", reading.reaches_source},
-                            {"failure", reading.failure}});
-    for (const auto& [code, message] : reading.problems) {
-        out["problems"].append(json_object({{"code", code}, {"message", message}}));
-    }
-    records["reading"] = to_json(out);
+    records["reading"] = to_json(to_object(reading));
 }
 
 void put(Records& records, const std::string& id, const MirroredTopic& topic) {
-    auto out = json_object({{"name", topic.name},
-                            {"source_id", topic.source_id},
-                            {"partitions", topic.partitions},
-                            {"tombstone_ms", topic.tombstone_ms},
-                            {"created", topic.is_created},
-                            {"append_time", topic.has_append_time}});
-    for (const auto& [key, setting] : topic.deferred) {
-        out["deferred"].append(
-            json_object({{"key", key}, {"during", setting.during}, {"after", setting.after}}));
-    }
-    records["topic:" + id] = to_json(out);
+    records["topic:" + id] = to_json(to_object(topic));
 }
 
 void put(Records& records, const std::string& id, const TopicProgress& progress) {
-    auto out = json_object({{"deleted", progress.deleted}, {"doubt", progress.doubt}});
-    add_unless_zero(out, "began", progress.began);
-    for (const auto& partition : progress.partitions) {
-        auto& entry = out["partitions"].append(json_object({{"done", partition.done},
-                                                            {"waits", partition.waits_since},
-                                                            {"target_end", partition.target_end}}));
-        add_unless_zero(entry, "behind", partition.behind_since);
-        add_unless_zero(entry, "tombstones", static_cast<std::int64_t>(partition.tombstones));
-        add_unless_zero(entry, "expiring", partition.expiring);
-        add_unless_zero(entry, "expired", partition.expired);
-        add_unless_zero(entry, "explained_start", partition.explained_start);
-        if (partition.may_differ) {
-            entry["may_differ"] = true;
-        }
-    }
-    records["progress:" + id] = to_json(out);
+    records["progress:" + id] = to_json(to_object(progress));
 }
 
 void put(Records& records, const std::string& id, const History& history, const Records& stored) {
@@ -344,14 +299,9 @@ void put(Records& records, const char* kind, const GroupPositions& groups,
         }
     }
     for (const auto& [group, topics] : groups) {
-        for (const auto& [id, positions] : topics) {
-            Json::Value out(Json::objectValue);
-            for (const auto& [number, position] : positions) {
-                out["partitions"].append(json_object({{"partition", number},
-                                                      {"source", position.source},
-                                                      {"target", position.target},
-                                                      {"exact", position.is_exact}}));
-            }
+        for (auto [id, positions] : topics) {
+            const auto out =
+                agent_api::MemberWriter::write([&](auto& json) { members(json, positions); });
             records[fmt::format("{}:{}:{}", kind, id, group)] = to_json(out);
         }
     }
