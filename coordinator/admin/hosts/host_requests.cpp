@@ -55,8 +55,8 @@ Result<JoinedHost> read_joining_host(const AdminRequest& request) {
     TRY(host.name, view.string("host"));
     TRY(host.address, view.string_or("address", request.http.peer.address));
     TRY(host.rack, view.string_or("rack", ""));
-    TRY(const auto report, view.object("report"));
-    TRY(host.report, parse_host_report(report));
+    TRY_VOID(view.object("report"));
+    TRY(host.report, parse_host_report(request.body["report"]));
     TRY_VOID(check_host_identity(host));
     TRY(const bool resolves, view.boolean_or("check_address", false));
     if (const auto found =
@@ -354,8 +354,8 @@ Result<AdminAnswer> pull_assignment(const AdminCluster& cluster, const AdminRequ
     TRY(const auto name, view.string("host"));
     TRY(auto host, calling_host(folder, request.http.peer, name));
     TRY(const auto known, view.string_or("version", ""));
-    TRY(const auto reported, view.object("report"));
-    TRY(const auto report, parse_host_report(reported));
+    TRY_VOID(view.object("report"));
+    TRY(const auto report, parse_host_report(request.body["report"]));
     TRY_VOID(save_report(folder, host.name, report));
     host.report = report;
     if (forget_removed_nodes(host)) {

@@ -79,7 +79,7 @@ HostService::HostService(ClusterFolder folder, HostNodeControl& nodes, AskAsHost
     record_ = read_machine_record(folder_.root).value_or(MachineRecord{});
     if (const auto root =
             parse_json(read_file(HostServiceFiles(folder_.root).done()).value_or(""))) {
-        done_ = requests_in(JsonView(*root), "done").value_or(RequestsByNode{});
+        done_ = requests_in(*root, "done").value_or(RequestsByNode{});
     }
     for (const auto& node : record_.nodes) {
         if (const auto finished = finish_renewal(folder_, node); !finished) {
@@ -111,14 +111,15 @@ void HostService::start_installed() {
     }
 }
 
-Result<HostService::Assignment> HostService::parse_assignment(const JsonView& view) {
+Result<HostService::Assignment> HostService::parse_assignment(const Json::Value& json) {
+    const JsonView view(json, "/assignment");
     Assignment read;
     TRY(read.trust.trusted, view.string("trusted_cas"));
     TRY(read.trust.signing, view.string("signing_ca"));
     if (view.has("replication_password")) {
         TRY(read.trust.replication_password, view.string("replication_password"));
     }
-    TRY(read.requests, requests_in(view, "requests"));
+    TRY(read.requests, requests_in(json, "requests"));
     TRY(read.members, view.string_or("members", ""));
     TRY(read.configuration, view.string_or("configuration", ""));
     TRY(read.members_changed, view.boolean_or("members_changed", false));
@@ -207,8 +208,8 @@ Result<std::chrono::milliseconds> HostService::pull() {
     TRY(update_.coordinator_sha256, view.string_or("coordinator_sha256", ""));
     TRY(update_.id, view.string_or("update_id", ""));
     if (view.has("assignment")) {
-        TRY(const auto assignment, view.object("assignment"));
-        TRY(assignment_, parse_assignment(assignment));
+        TRY_VOID(view.object("assignment"));
+        TRY(assignment_, parse_assignment(answer["assignment"]));
         TRY(version_, view.string("version"));
         has_work_ = true;
     }

@@ -57,7 +57,7 @@ class HostService {
     SteadyTime next_scan_;
     SteadyTime next_review_;
 
-    static Result<Assignment> parse_assignment(const JsonView& view);
+    static Result<Assignment> parse_assignment(const Json::Value& json);
     Result<void> follow_coordinator();
     Result<std::chrono::milliseconds> pull();
     Result<void> work();

@@ -1,30 +1,25 @@
 #include "coordinator/platform/hosts/bundle_generation.hpp"
 
 #include <fmt/format.h>
-#include <json/value.h>
 
+#include "common/agent_api/members.hpp"
 #include "common/base/files.hpp"
-#include "common/base/json.hpp"
 
 namespace ballast {
 
+void members(auto& json, BundleSet& set) {
+    json.required("generation", set.generation);
+    json.required("id", set.id);
+    json("coordinator_since", set.coordinator_since);
+    json("has_run", set.has_run);
+}
+
 std::string to_json(const BundleSet& set) {
-    Json::Value root;
-    root["generation"] = Json::Int64{set.generation};
-    root["id"] = set.id;
-    root["coordinator_since"] = Json::Int64{set.coordinator_since};
-    root["has_run"] = set.has_run;
-    return to_json(root, true) + "\n";
+    return to_json(agent_api::to_object(set), true) + "\n";
 }
 
 Result<BundleSet> parse_bundle_set(std::string_view text) {
-    TRY(const auto root, parse_json(text));
-    const JsonView view(root);
-    BundleSet set;
-    TRY(set.generation, view.integer("generation"));
-    TRY(set.id, view.string("id"));
-    TRY(set.coordinator_since, view.integer_or("coordinator_since", 0));
-    TRY(set.has_run, view.boolean_or("has_run", false));
+    TRY(auto set, agent_api::read_message<BundleSet>(text));
     if (set.generation < 0 || set.generation > 2 * kMaxGeneration) {
         return fail(ErrorKind::invalid, "the generation is out of range");
     }

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <cerrno>
 
+#include "common/agent_api/members.hpp"
 #include "common/base/bytes.hpp"
 #include "common/base/files.hpp"
 #include "common/cluster/replication_password.hpp"
@@ -31,118 +32,85 @@ std::filesystem::path report_file(const ClusterFolder& folder, const std::string
     return folder.coordinator().run() / "hosts" / (name + ".json");
 }
 
+auto by_node(RequestsByNode& requests) {
+    const auto entry_members = [](auto& json, std::string& node, NodeRequests& one) {
+        json.required("node", node);
+        // It becomes part of paths and unit names.
+        json.check(is_host_name(node), "node", "a request has an invalid node name");
+        json("state", one.state);
+        json("state_id", one.state_id);
+        json("purge", one.purge);
+        json("loss_id", one.loss_id);
+        json("renewal_id", one.renewal_id);
+        json.if_any("new_names", one.new_names);
+    };
+    return agent_api::Entries{requests, entry_members};
+}
+
 }  // namespace
 
-Json::Value to_json_value(const RequestsByNode& requests) {
-    Json::Value out(Json::arrayValue);
-    for (const auto& [node, one] : requests) {
-        auto& entry = out.append(Json::objectValue);
-        entry["node"] = node;
-        entry["state"] = one.state;
-        entry["state_id"] = one.state_id;
-        entry["purge"] = one.purge;
-        entry["loss_id"] = one.loss_id;
-        entry["renewal_id"] = one.renewal_id;
-        if (!one.new_names.empty()) {
-            entry["new_names"] = text_array(one.new_names);
-        }
-    }
-    return out;
-}
-
-Result<RequestsByNode> requests_in(const JsonView& object, const char* key) {
-    TRY(const auto entries, object.objects(key));
-    RequestsByNode requests;
-    for (const auto& entry : entries) {
-        TRY(const auto node, entry.string("node"));
-        if (!is_host_name(node)) {  // it becomes part of paths and unit names
-            return fail(ErrorKind::invalid, "a request has an invalid node name");
-        }
-        auto& one = requests[node];
-        TRY(one.state, entry.string_or("state", ""));
-        TRY(one.state_id, entry.string_or("state_id", ""));
-        TRY(one.purge, entry.boolean_or("purge", false));
-        TRY(one.loss_id, entry.string_or("loss_id", ""));
-        TRY(one.renewal_id, entry.string_or("renewal_id", ""));
-        if (entry.has("new_names")) {
-            TRY(one.new_names, entry.strings("new_names"));
-        }
-    }
-    return requests;
-}
-
-Json::Value to_json_value(const HostPrograms& programs) {
-    Json::Value out;
-    out["running"] = programs.running;
-    out["installed"] = programs.installed;
-    out["agent"] = programs.agent;
-    out["agent_sha256"] = programs.agent_sha256;
-    out["service_outdated"] = programs.is_service_outdated;
-    out["coordinator_sha256"] = programs.coordinator_sha256;
-    return out;
-}
-
-Json::Value to_json_value(const HostReport& report) {
-    Json::Value out;
-    out["kafka_versions"] = text_array(report.kafka_versions);
-    out["java_version"] = report.java_version;
-    out["done"] = to_json_value(report.done);
-    out["running"] = text_array(report.running);
-    out["problem"] = report.problem;
-    out["ballast"] = to_json_value(report.ballast);
-    return out;
+void members(auto& json, HostPrograms& programs) {
+    json("running", programs.running);
+    json("installed", programs.installed);
+    json("agent", programs.agent);
+    json("agent_sha256", programs.agent_sha256);
+    json("service_outdated", programs.is_service_outdated);
+    json("coordinator_sha256", programs.coordinator_sha256);
 }
 
 // Unknown members are ignored, because a host can be upgraded before the coordinator.
-Result<HostReport> parse_host_report(const JsonView& view) {
-    HostReport report;
-    TRY(report.kafka_versions, view.strings("kafka_versions"));
-    TRY(const auto java, view.integer_or("java_version", 0));
-    TRY(report.done, requests_in(view, "done"));
-    TRY(report.running, view.strings("running"));
-    TRY(report.problem, view.string_or("problem", ""));
-    if (view.has("ballast")) {
-        TRY(const auto programs, view.object("ballast"));
-        TRY(report.ballast.running, programs.string_or("running", ""));
-        TRY(report.ballast.installed, programs.string_or("installed", ""));
-        TRY(report.ballast.agent, programs.string_or("agent", ""));
-        TRY(report.ballast.agent_sha256, programs.string_or("agent_sha256", ""));
-        TRY(report.ballast.is_service_outdated, programs.boolean_or("service_outdated", false));
-        TRY(report.ballast.coordinator_sha256, programs.string_or("coordinator_sha256", ""));
-    }
-    if (java < 0 || java > kHighestJava || report.problem.size() > kLongestProblem ||
+void members(auto& json, HostReport& report) {
+    json("kafka_versions", report.kafka_versions);
+    json("java_version", report.java_version);
+    json("done", by_node(report.done));
+    json("running", report.running);
+    json("problem", report.problem);
+    json("ballast", report.ballast);
+}
+
+void members(auto& json, JoinedHost& host) {
+    json.required("address", host.address);
+    json.required("rack", host.rack);
+    json.required("subject", host.subject);
+    json.required("issuer", host.issuer);
+    json("requests", by_node(host.requests));
+    json.if_any("certificate", host.certificate);
+}
+
+Json::Value to_json_value(RequestsByNode requests) {
+    return agent_api::to_object(by_node(requests));
+}
+
+Result<RequestsByNode> requests_in(const Json::Value& object, const char* key) {
+    RequestsByNode requests;
+    TRY_VOID(agent_api::MemberReader::read(object, "",
+                                           [&](auto& json) { json(key, by_node(requests)); }));
+    return requests;
+}
+
+Json::Value to_json_value(const HostReport& report) {
+    return agent_api::to_object(report);
+}
+
+Result<HostReport> parse_host_report(const Json::Value& json) {
+    TRY(auto report, agent_api::from_object<HostReport>(json, "/report"));
+    if (report.java_version < 0 || report.java_version > kHighestJava ||
+        report.problem.size() > kLongestProblem ||
         std::max({report.kafka_versions.size(), report.done.size(), report.running.size()}) >
             kMostReportEntries) {
         return fail(ErrorKind::invalid, "the host's report has a value that is out of range");
     }
-    report.java_version = static_cast<int>(java);
     return report;
 }
 
 Result<JoinedHost> parse_joined_host(const std::string& name, const std::string& text) {
-    TRY(const auto root, parse_json(text));
-    const JsonView view(root);
-    JoinedHost host{.name = name, .address = {}};
-    TRY(host.address, view.string("address"));
-    TRY(host.rack, view.string("rack"));
-    TRY(host.subject, view.string("subject"));
-    TRY(host.issuer, view.string("issuer"));
-    TRY(host.requests, requests_in(view, "requests"));
-    TRY(host.certificate, view.string_or("certificate", ""));
+    TRY(auto host, agent_api::read_message<JoinedHost>(text));
+    host.name = name;
     return host;
 }
 
 std::string to_json(const JoinedHost& host) {
-    Json::Value root;
-    root["address"] = host.address;
-    root["rack"] = host.rack;
-    root["subject"] = host.subject;
-    root["issuer"] = host.issuer;
-    if (!host.certificate.empty()) {
-        root["certificate"] = host.certificate;
-    }
-    root["requests"] = to_json_value(host.requests);
-    return to_json(root, true) + "\n";
+    return to_json(agent_api::to_object(host), true) + "\n";
 }
 
 bool JoinedHost::has_done(const std::string& node) const {
@@ -179,7 +147,7 @@ void add_report(const ClusterFolder& folder, JoinedHost& host) {
     if (!root || ::stat(file.c_str(), &status) != 0) {
         return;
     }
-    if (auto report = parse_host_report(JsonView(*root))) {
+    if (auto report = parse_host_report(*root)) {
         host.report = *std::move(report);
         host.last_contact = std::chrono::system_clock::from_time_t(status.st_mtime);
     }

@@ -41,9 +41,9 @@ struct NodeRequests {
 };
 using RequestsByNode = std::map<std::string, NodeRequests>;
 
-Json::Value to_json_value(const RequestsByNode& requests);
+Json::Value to_json_value(RequestsByNode requests);
 // Reads an array that the function above wrote. Errors: invalid.
-Result<RequestsByNode> requests_in(const JsonView& object, const char* key);
+Result<RequestsByNode> requests_in(const Json::Value& object, const char* key);
 
 struct HostPrograms {
     std::string running = {};    // the version of the host service
@@ -53,7 +53,6 @@ struct HostPrograms {
     bool is_service_outdated = false;     // Its program differs from the installed one.
     std::string coordinator_sha256 = {};  // of the installed coordinator
 };
-Json::Value to_json_value(const HostPrograms& programs);
 
 struct HostReport {
     std::vector<std::string> kafka_versions = {};
@@ -65,7 +64,7 @@ struct HostReport {
 };
 Json::Value to_json_value(const HostReport& report);
 // Errors: invalid.
-Result<HostReport> parse_host_report(const JsonView& view);
+Result<HostReport> parse_host_report(const Json::Value& json);
 
 struct JoinedHost {
     std::string name;

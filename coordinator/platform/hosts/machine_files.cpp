@@ -3,15 +3,13 @@
 #include <archive.h>
 #include <archive_entry.h>
 #include <fmt/format.h>
-#include <json/value.h>
 
 #include <algorithm>
 #include <memory>
 
+#include "common/agent_api/members.hpp"
 #include "common/base/clock.hpp"
 #include "common/base/files.hpp"
-#include "common/base/json.hpp"
-#include "common/base/json_array.hpp"
 #include "common/cluster/desired_state.hpp"
 #include "common/cluster/replication_password.hpp"
 #include "coordinator/operations/journal/moved_journal.hpp"
@@ -179,29 +177,24 @@ Result<ClusterNodes> cluster_in(const MachineFiles& files) {
     return parse_cluster_nodes(text == files.end() ? "" : text->second);
 }
 
+void members(auto& json, MachineRecord& record) {
+    json.required("cluster", record.cluster);
+    json.required("machine", record.machine);
+    json("nodes", record.nodes);
+    json("coordinator", record.coordinator);
+}
+
 Result<MachineRecord> record_in(const MachineFiles& files) {
     const auto text = files.find(file_name::kMachine);
     if (text == files.end()) {
         return fail(ErrorKind::invalid,
                     "the archive has no machine.json, so it is not a host bundle");
     }
-    TRY(const auto root, parse_json(text->second));
-    const JsonView view(root);
-    MachineRecord record;
-    TRY(record.cluster, view.string("cluster"));
-    TRY(record.machine, view.string("machine"));
-    TRY(record.nodes, view.strings("nodes"));
-    TRY(record.coordinator, view.boolean_or("coordinator", false));
-    return record;
+    return agent_api::read_message<MachineRecord>(text->second);
 }
 
 std::string to_json_text(const MachineRecord& record) {
-    Json::Value root;
-    root["cluster"] = record.cluster;
-    root["machine"] = record.machine;
-    root["nodes"] = json_array(record.nodes);
-    root["coordinator"] = record.coordinator;
-    return to_json(root, true) + "\n";
+    return to_json(agent_api::to_object(record), true) + "\n";
 }
 
 }  // namespace ballast

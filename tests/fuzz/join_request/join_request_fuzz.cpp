@@ -25,7 +25,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         std::abort();
     }
     if (const auto root = parse_json(text); root && root->isObject()) {
-        (void)parse_host_report(JsonView(*root));
+        (void)parse_host_report(*root);
     }
     return 0;
 }

@@ -40,7 +40,7 @@ TEST_F(StoredHosts, AHostKnowsItsNodesSoftwareAndFinishedRequests) {
     EXPECT_EQ(recorded_homes(home).kafka.filename(), "4.4.0");
     EXPECT_EQ(stored_document(home / kInstalledDocument).value().kafka.listeners.size(), 2U);
     const auto done = parse_json(read_file(HostServiceFiles(home).done()).value()).value();
-    EXPECT_TRUE(requests_in(JsonView(done), "done").value().contains("kafka-1"));
+    EXPECT_TRUE(requests_in(done, "done").value().contains("kafka-1"));
 }
 
 TEST_F(StoredHosts, ANodeKeepsItsVariablesRackAndAgentExits) {

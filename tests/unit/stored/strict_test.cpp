@@ -69,7 +69,7 @@ TEST_F(StoredStrict, TheHostsKeepTheirRecords) {
     EXPECT_THAT(members_at(read_members(coordinator_).value(), hosts[2].address),
                 testing::ElementsAre("kafka-2"));
     const auto done = parse_json(text_of("c/host-service/done.json")).value();
-    EXPECT_EQ(requests_in(JsonView(done), "done").value().at("kafka-2").state_id,
+    EXPECT_EQ(requests_in(done, "done").value().at("kafka-2").state_id,
               hosts[2].requests.at("kafka-2").state_id);
 }
 
