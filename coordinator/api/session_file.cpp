@@ -1,35 +1,35 @@
 #include "coordinator/api/session_file.hpp"
 
 #include <fmt/format.h>
-#include <json/json.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include <cerrno>
 
+#include "common/agent_api/members.hpp"
 #include "common/base/files.hpp"
-#include "common/base/json.hpp"
-#include "common/base/json_array.hpp"
 
 namespace ballast::coordinator {
 namespace {
 
 constexpr std::size_t kSessionsLimit = std::size_t{256} << 10U;
 
-Result<StoredSession> read_session(const JsonView& entry) {
-    TRY_VOID(entry.only({"digest", "ends", "name", "role", "token_digest"}));
-    StoredSession session;
-    TRY(session.digest, entry.string("digest"));
-    TRY(const auto ends, entry.string("ends"));
-    TRY(session.ends, parse_rfc3339(ends));
-    TRY(session.grant.name, entry.string("name"));
-    TRY(const auto role, entry.string("role"));
-    session.grant.role = tls::parse_role(role);
-    TRY(session.grant.token_digest, entry.string("token_digest"));
-    return session;
+}  // namespace
+
+void members(auto& json, StoredSession& session) {
+    const auto role_word = [](tls::Role role) { return std::string(tls::role_name(role)); };
+    json.required("digest", session.digest);
+    json.required("ends", session.ends);
+    json.required("name", session.grant.name);
+    json.required("role", agent_api::Converted{session.grant.role, role_word, tls::parse_role});
+    json.required("token_digest", session.grant.token_digest);
+    json.no_others();
 }
 
-}  // namespace
+void members(auto& json, std::vector<StoredSession>& sessions) {
+    json("sessions", sessions);
+    json.no_others();
+}
 
 Result<std::vector<StoredSession>> read_sessions(const std::filesystem::path& file) {
     struct stat status{};
@@ -43,28 +43,12 @@ Result<std::vector<StoredSession>> read_sessions(const std::filesystem::path& fi
                         file.string()));
     }
     TRY(const auto text, read_file(file, kSessionsLimit));
-    TRY(const auto root, parse_json(text));
-    const JsonView document(root);
-    TRY_VOID(document.only({"sessions"}));
-    TRY(const auto entries, document.objects("sessions"));
-    std::vector<StoredSession> sessions;
-    for (const auto& entry : entries) {
-        TRY(auto session, read_session(entry));
-        sessions.push_back(std::move(session));
-    }
-    return sessions;
+    return agent_api::read_message<std::vector<StoredSession>>(text);
 }
 
 Result<void> write_sessions(const std::filesystem::path& file,
                             const std::vector<StoredSession>& sessions) {
-    Json::Value root;
-    root["sessions"] = json_array(sessions, [](const auto& session) {
-        return json_object({{"digest", session.digest},
-                            {"ends", to_rfc3339(session.ends)},
-                            {"name", session.grant.name},
-                            {"role", std::string(tls::role_name(session.grant.role))},
-                            {"token_digest", session.grant.token_digest}});
-    });
+    const auto root = json_object({{"sessions", agent_api::to_object(sessions)}});
     return write_file_durably(file, to_json(root), 0600);
 }
 

@@ -5,28 +5,13 @@
 #include <algorithm>
 #include <tuple>
 
+#include "common/agent_api/members.hpp"
 #include "common/base/files.hpp"
-#include "common/base/json.hpp"
 #include "common/cluster/cluster_nodes.hpp"
 #include "coordinator/model/agentless_errors.hpp"
 
 namespace ballast {
 namespace {
-
-Result<ClusterRecord> parse_record(std::string_view text) {
-    TRY(const auto root, parse_json(text));
-    const JsonView view(root);
-    ClusterRecord record;
-    TRY(record.name, view.string("name"));
-    TRY(record.created, view.string("created"));
-    TRY(const auto block, view.integer("block"));
-    record.block = static_cast<int>(block);
-    TRY(record.kafka_home, view.string("kafka_home"));
-    TRY(record.java_home, view.string("java_home"));
-    TRY(record.born, view.boolean_or("born", false));
-    TRY(record.purging, view.boolean_or("purging", false));
-    return record;
-}
 
 // The coordinator of an attached cluster keeps this list up to date.
 Result<std::vector<NodeIdentity>> read_attached_nodes(const ClusterFolder& folder) {
@@ -61,6 +46,16 @@ bool is_attached(const ClusterFolder& folder) {
     return std::filesystem::exists(folder.attachment(), ignored);
 }
 
+void members(auto& json, ClusterRecord& record) {
+    json.required("name", record.name);
+    json.required("created", record.created);
+    json.required("block", record.block);
+    json.required("kafka_home", record.kafka_home);
+    json.required("java_home", record.java_home);
+    json("born", record.born);
+    json.if_any("purging", record.purging);
+}
+
 Result<ClusterRecord> read_record(const ClusterFolder& folder) {
     const auto text = read_file(folder.record());
     if (!text && text.error().kind == ErrorKind::not_found) {
@@ -69,7 +64,7 @@ Result<ClusterRecord> read_record(const ClusterFolder& folder) {
     if (!text) {
         return std::unexpected(text.error());
     }
-    auto record = parse_record(*text);
+    auto record = agent_api::read_message<ClusterRecord>(*text);
     if (!record) {
         return std::unexpected(in_context(record.error(), folder.record().string()));
     }
@@ -77,17 +72,7 @@ Result<ClusterRecord> read_record(const ClusterFolder& folder) {
 }
 
 std::string to_json(const ClusterRecord& record) {
-    Json::Value root;
-    root["name"] = record.name;
-    root["created"] = record.created;
-    root["block"] = record.block;
-    root["kafka_home"] = record.kafka_home.string();
-    root["java_home"] = record.java_home.string();
-    root["born"] = record.born;
-    if (record.purging) {
-        root["purging"] = true;
-    }
-    return to_json(root, true) + "\n";
+    return to_json(agent_api::to_object(record), true) + "\n";
 }
 
 Result<void> write_record(const ClusterFolder& folder, const ClusterRecord& record,

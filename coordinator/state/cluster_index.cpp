@@ -1,14 +1,13 @@
 #include "coordinator/state/cluster_index.hpp"
 
-#include <json/json.h>
 #include <pwd.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <cstdlib>
 
+#include "common/agent_api/members.hpp"
 #include "common/base/files.hpp"
-#include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/state/file_lock.hpp"
 
@@ -73,6 +72,15 @@ Result<UserFolders> user_folders() {
     return UserFolders{data / "ballast", cache / "ballast"};
 }
 
+void members(auto& json, IndexEntry& entry) {
+    json.required("name", entry.name);
+    json.required("dir", entry.dir);
+}
+
+void members(auto& json, std::vector<IndexEntry>& entries) {
+    json("clusters", entries);
+}
+
 Result<std::vector<IndexEntry>> ClusterIndex::load() const {
     const auto text = read_file(file());
     if (!text) {
@@ -81,18 +89,7 @@ Result<std::vector<IndexEntry>> ClusterIndex::load() const {
         }
         return std::unexpected(text.error());
     }
-    const auto parse = [&]() -> Result<std::vector<IndexEntry>> {
-        TRY(const auto root, parse_json(*text));
-        TRY(const auto clusters, JsonView(root).objects("clusters"));
-        std::vector<IndexEntry> entries;
-        for (const auto& cluster : clusters) {
-            TRY(auto name, cluster.string("name"));
-            TRY(auto dir, cluster.string("dir"));
-            entries.push_back({std::move(name), std::move(dir)});
-        }
-        return entries;
-    };
-    auto entries = parse();
+    auto entries = agent_api::read_message<std::vector<IndexEntry>>(*text);
     if (!entries) {
         return std::unexpected(
             in_context(entries.error(), file().string() +
@@ -103,14 +100,7 @@ Result<std::vector<IndexEntry>> ClusterIndex::load() const {
 }
 
 Result<void> ClusterIndex::store(const std::vector<IndexEntry>& entries) {
-    Json::Value root;
-    root["clusters"] = Json::Value(Json::arrayValue);
-    for (const auto& entry : entries) {
-        Json::Value cluster;
-        cluster["name"] = entry.name;
-        cluster["dir"] = entry.dir.string();
-        root["clusters"].append(cluster);
-    }
+    const auto root = json_object({{"clusters", agent_api::to_object(entries)}});
     return write_file_durably(file(), to_json(root, true) + "\n", kPrivateFile, calls_);
 }
 

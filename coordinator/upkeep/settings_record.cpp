@@ -2,78 +2,63 @@
 
 #include <json/value.h>
 
-#include <cstdint>
 #include <limits>
 #include <utility>
 
-#include "common/base/json.hpp"
+#include "common/agent_api/members.hpp"
 
 namespace ballast::coordinator {
 namespace {
 
-Result<int> replica_count(const JsonView& object, const char* key) {
-    TRY(const auto count, object.integer(key));
-    if (count < 1 || count > std::numeric_limits<std::int32_t>::max()) {
-        return fail(ErrorKind::invalid, std::string(key) + " must be a number of replicas");
+constexpr int kMostRecordedReplicas = std::numeric_limits<int>::max();
+
+// Unlike in the journal, each setting has a value.
+void put_recorded_settings(const BrokerSettings& settings, Json::Value& root) {
+    for (const auto& setting : settings) {
+        root["settings"].append(
+            json_object({{"name", setting.name}, {"value", setting.value.value_or("")}}));
     }
-    return static_cast<int>(count);
 }
 
-Result<MinIsrRecord> read_min_isr_record(const JsonView& object) {
-    MinIsrRecord record;
-    TRY(record.value, replica_count(object, "value"));
-    TRY(record.configured, object.string_or("configured", ""));
-    TRY(record.eligible_leaders, object.boolean_or("eligible_leaders", false));
-    TRY(record.by_hand, object.boolean_or("by_hand", false));
-    return record;
+Result<BrokerSettings> read_recorded_settings(const Json::Value& root) {
+    BrokerSettings settings;
+    TRY(const auto entries, JsonView(root).objects("settings"));
+    for (const auto& entry : entries) {
+        TRY(auto name, entry.string("name"));
+        TRY(auto value, entry.string("value"));
+        settings.push_back({.name = std::move(name), .value = std::move(value)});
+    }
+    return settings;
 }
 
 }  // namespace
 
+void members(auto& json, MinIsrRecord& record) {
+    json.within("value", record.value, 1, kMostRecordedReplicas);
+    json("configured", record.configured);
+    json("eligible_leaders", record.eligible_leaders);
+    json("by_hand", record.by_hand);
+}
+
+void members(auto& json, SettingsRecord& record) {
+    json.required("cluster_id", record.cluster_id);
+    json("operation", record.operation);
+    json.delegate(record.settings, put_recorded_settings, read_recorded_settings);
+    json.if_any("min_isr", record.min_isr);
+    const auto factor_members = [](auto& entry, std::string& revision, int& factor) {
+        entry.required("revision", revision);
+        entry.within("factor", factor, 1, kMostRecordedReplicas);
+    };
+    json.if_any("controller_factors",
+                agent_api::Entries{record.controller_factors, factor_members});
+}
+
 std::string write_settings_record(const SettingsRecord& record) {
-    Json::Value root;
-    root["cluster_id"] = record.cluster_id;
-    root["operation"] = record.operation;
-    for (const auto& setting : record.settings) {
-        root["settings"].append(
-            json_object({{"name", setting.name}, {"value", setting.value.value_or("")}}));
-    }
-    if (record.min_isr) {
-        auto& entry = root["min_isr"];
-        entry["value"] = record.min_isr->value;
-        entry["configured"] = record.min_isr->configured;
-        entry["eligible_leaders"] = record.min_isr->eligible_leaders;
-        entry["by_hand"] = record.min_isr->by_hand;
-    }
-    for (const auto& [revision, factor] : record.controller_factors) {
-        root["controller_factors"].append(
-            json_object({{"revision", revision}, {"factor", factor}}));
-    }
-    return to_json(root);
+    return to_json(agent_api::to_object(record));
 }
 
 Result<SettingsRecord> read_settings_record(std::string_view text) {
-    TRY(const auto root, parse_json(text));
-    const JsonView view(root);
-    SettingsRecord record;
-    TRY(record.cluster_id, view.string("cluster_id"));
-    TRY(record.operation, view.string_or("operation", ""));
-    TRY(const auto settings, view.objects("settings"));
-    for (const auto& entry : settings) {
-        TRY(auto name, entry.string("name"));
-        TRY(auto value, entry.string("value"));
-        record.settings.push_back({.name = std::move(name), .value = std::move(value)});
-    }
-    if (view.has("min_isr")) {
-        TRY(const auto entry, view.object("min_isr"));
-        TRY(record.min_isr, read_min_isr_record(entry));
-    }
-    TRY(const auto factors, view.objects("controller_factors"));
-    for (const auto& entry : factors) {
-        TRY(const auto revision, entry.string("revision"));
-        TRY(record.controller_factors[revision], replica_count(entry, "factor"));
-    }
-    return record;
+    return agent_api::read_message<SettingsRecord>(text);
 }
 
 }  // namespace ballast::coordinator

@@ -6,7 +6,8 @@
 #include <array>
 #include <utility>
 
-#include "common/base/json.hpp"
+#include "common/agent_api/members.hpp"
+#include "common/base/json_array.hpp"
 #include "coordinator/admin/declared/declared_values.hpp"
 #include "coordinator/guard/acl_checks.hpp"
 #include "coordinator/inventory/inventory_json.hpp"
@@ -15,28 +16,11 @@ namespace ballast {
 namespace {
 
 constexpr std::array<std::string_view, 4> kStandings{"current", "outdated", "resuming", "unproven"};
-constexpr std::array kRecordTexts{std::pair{"digest", &AppliedRecord::digest},
-                                  std::pair{"previous_digest", &AppliedRecord::previous_digest},
-                                  std::pair{"gap", &AppliedRecord::gap}};
 constexpr std::array kRecordSets{std::pair{"marks", &AppliedRecord::marks},
                                  std::pair{"new_marks", &AppliedRecord::new_marks},
                                  std::pair{"revoked_passwords", &AppliedRecord::revoked_passwords},
                                  std::pair{"doubted_users", &AppliedRecord::doubted_users},
                                  std::pair{"uncompared_users", &AppliedRecord::uncompared_users}};
-constexpr std::array kOverrideTexts{
-    std::pair{"value", &Override::value}, std::pair{"description", &Override::description},
-    std::pair{"topic_id", &Override::topic_id}, std::pair{"operation", &Override::operation}};
-
-Result<Override> read_override(const JsonView& view) {
-    Override entry;
-    if (view.has("declared")) {
-        TRY(entry.declared, view.string("declared"));
-    }
-    for (const auto& [name, member] : kOverrideTexts) {
-        TRY(entry.*member, view.string(name));
-    }
-    return entry;
-}
 
 // The form of an export would take three times as much of a ConfigMap.
 Json::Value allow_acl_json(const kafka::Acl& acl) {
@@ -61,43 +45,24 @@ Result<kafka::Acl> read_allow_acl(const Json::Value& words) {
                           .operation = code(operation, 2),
                           .permission = acl_code(permission, "ALLOW").value_or(0)};
     }
-    return fail(ErrorKind::invalid, "removed_acls: expected six strings for each ACL");
+    return fail(ErrorKind::invalid, "expected six strings for each ACL");
 }
 
-Result<void> read_history(const Json::Value& root, AppliedRecord& record) {
-    const JsonView view(root);
-    for (const auto& [name, member] : kRecordTexts) {
-        TRY(record.*member, view.string(name));
-    }
-    TRY(const auto standing, view.string("standing"));
-    const auto* const known = std::ranges::find(kStandings, standing);
-    record.standing = known == kStandings.end() ? Standing::outdated
-                                                : static_cast<Standing>(known - kStandings.begin());
-    TRY(record.accepts_marks_until, view.integer("accepts_marks_until"));
-    TRY(record.removed, view.strings("removed"));
-    for (const auto& words : root["removed_acls"]) {
-        TRY(const auto acl, read_allow_acl(words));
-        record.removed_acls[acl_path(acl)] = acl;
-    }
-    TRY(record.has_dropped, view.boolean_or("has_dropped", true));
-    TRY(record.doubts_grants, view.boolean_or("doubts_grants", true));
-    for (const auto& [name, member] : kRecordSets) {
-        if (!view.has(name)) {
-            return fail(ErrorKind::invalid, std::string(name) + " is missing");
-        }
-        TRY(const auto names, view.strings(name));
-        record.*member = {names.begin(), names.end()};
-    }
-    TRY(const auto consents, view.object("consents"));
-    for (const auto& name : root["consents"].getMemberNames()) {
-        TRY(record.consents[name], consents.string(name.c_str()));
-    }
-    TRY(const auto overrides, view.object("overrides"));
-    for (const auto& name : root["overrides"].getMemberNames()) {
-        TRY(const auto entry, overrides.object(name.c_str()));
-        TRY(record.overrides[name], read_override(entry));
-    }
-    return {};
+auto as_word_lists(std::map<std::string, kafka::Acl>& acls) {
+    using Acls = std::map<std::string, kafka::Acl>;
+    return agent_api::Converted{
+        acls,
+        [](const Acls& all) {
+            return json_array(all, [](const auto& entry) { return allow_acl_json(entry.second); });
+        },
+        [](const Json::Value& lists) -> Result<Acls> {
+            Acls all;
+            for (const auto& words : lists) {
+                TRY(const auto acl, read_allow_acl(words));
+                all[acl_path(acl)] = acl;
+            }
+            return all;
+        }};
 }
 
 }  // namespace
@@ -142,49 +107,44 @@ void AppliedRecord::drop_older_removed() {
     has_dropped = doubts_grants = true;
 }
 
-std::string record_text(const AppliedRecord& record) {
-    Json::Value root;
-    root["objects"] = coordinator::to_json_value(record.objects);
-    root["deleted"] = text_array({record.deleted.begin(), record.deleted.end()});
-    for (const auto& [name, member] : kRecordTexts) {
-        root[name] = record.*member;
-    }
-    root["standing"] = std::string(kStandings.at(std::to_underlying(record.standing)));
-    root["accepts_marks_until"] = Json::Int64{record.accepts_marks_until};
-    root["removed"] = text_array(record.removed);
-    for (const auto& [path, acl] : record.removed_acls) {
-        root["removed_acls"].append(allow_acl_json(acl));
-    }
-    root["has_dropped"] = record.has_dropped;
-    root["doubts_grants"] = record.doubts_grants;
+void members(auto& json, Override& entry) {
+    json.if_any("declared", entry.declared);
+    json.required("value", entry.value);
+    json.required("description", entry.description);
+    json.required("topic_id", entry.topic_id);
+    json.required("operation", entry.operation);
+}
+
+void members(auto& json, AppliedRecord& record) {
+    const auto store = [](const auto& objects) { return coordinator::to_json_value(objects); };
+    json.required("objects",
+                  agent_api::Converted{record.objects, store, coordinator::inventory_from_json});
+    json("deleted", record.deleted);
+    json.required("digest", record.digest);
+    json.required("previous_digest", record.previous_digest);
+    json.required("gap", record.gap);
+    json.required("standing", agent_api::one_of(record.standing, kStandings, Standing::outdated));
+    json.required("accepts_marks_until", record.accepts_marks_until);
+    json("removed", record.removed);
+    json.if_any("removed_acls", as_word_lists(record.removed_acls));
+    json("has_dropped", record.has_dropped);
+    json("doubts_grants", record.doubts_grants);
     for (const auto& [name, member] : kRecordSets) {
-        root[name] = text_array({(record.*member).begin(), (record.*member).end()});
+        json.check(json.has(name, true), name, "is missing");
+        json(name, record.*member);
     }
-    root["consents"] = root["overrides"] = Json::objectValue;
-    for (const auto& [name, effect] : record.consents) {
-        root["consents"][name] = effect;
-    }
-    for (const auto& [name, entry] : record.overrides) {
-        auto& out = root["overrides"][name];
-        if (entry.declared) {
-            out["declared"] = *entry.declared;
-        }
-        for (const auto& [key, member] : kOverrideTexts) {
-            out[key] = entry.*member;
-        }
-    }
-    return to_json(root);
+    json.required("consents", record.consents);
+    json.required("overrides", record.overrides);
+}
+
+std::string record_text(const AppliedRecord& record) {
+    return to_json(agent_api::to_object(record));
 }
 
 Result<AppliedRecord> parse_applied_record(std::string_view text) {
     TRY(const auto root, parse_json(text, {.bytes = std::size_t{16} << 20U}));
-    const JsonView view(root);
-    TRY_VOID(view.object("objects"));
-    TRY(const auto deleted, view.strings("deleted"));
-    TRY(auto objects, coordinator::inventory_from_json(root["objects"]));
-    AppliedRecord record{.objects = std::move(objects),
-                         .deleted = {deleted.begin(), deleted.end()}};
-    TRY_VOID(read_history(root, record));
+    AppliedRecord record{.has_dropped = true, .doubts_grants = true};
+    TRY_VOID(agent_api::read_object(root, record));
     return record;
 }
 

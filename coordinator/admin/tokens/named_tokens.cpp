@@ -4,9 +4,9 @@
 
 #include <utility>
 
+#include "common/agent_api/members.hpp"
 #include "common/base/alphanumeric.hpp"
 #include "common/base/files.hpp"
-#include "common/base/json.hpp"
 
 namespace ballast {
 
@@ -24,38 +24,31 @@ Result<tls::Role> parse_token_role(std::string_view text) {
     return role;
 }
 
+// An unknown member could restrict a token, so it is not ignored.
+void members(auto& json, NamedToken& token) {
+    const auto role_word = [](tls::Role role) { return std::string(tls::role_name(role)); };
+    json.required("name", token.name);
+    json.required("role", agent_api::Converted{token.role, role_word, parse_token_role});
+    json.required("sha256", token.digest);
+    json.required("created", token.created);
+    json.required("created_by", token.created_by);
+    json.if_any("read_records", token.reads_records);
+    json.no_others();
+}
+
+void members(auto& json, std::vector<NamedToken>& tokens) {
+    json("tokens", tokens);
+    json.no_others();
+}
+
 Json::Value describe_token(const NamedToken& token) {
-    Json::Value json;
-    json["name"] = token.name;
-    json["role"] = std::string(tls::role_name(token.role));
-    json["created"] = token.created;
-    json["created_by"] = token.created_by;
-    if (token.reads_records) {
-        json["read_records"] = true;
-    }
+    auto json = agent_api::to_object(token);
+    json.removeMember("sha256");
     return json;
 }
 
 Result<std::vector<NamedToken>> parse_named_tokens(std::string_view text) {
-    TRY(const auto root, parse_json(text, {.bytes = kNamedTokensFileLimit}));
-    const JsonView file(root);
-    // An unknown member could restrict a token, so it is not ignored.
-    TRY_VOID(file.only({"tokens"}));
-    TRY(const auto entries, file.objects("tokens"));
-    std::vector<NamedToken> tokens;
-    for (const auto& entry : entries) {
-        TRY_VOID(entry.only({"name", "role", "sha256", "created", "created_by", "read_records"}));
-        NamedToken token;
-        TRY(token.name, entry.string("name"));
-        TRY(const auto role, entry.string("role"));
-        TRY(token.role, parse_token_role(role));
-        TRY(token.digest, entry.string("sha256"));
-        TRY(token.created, entry.string("created"));
-        TRY(token.created_by, entry.string("created_by"));
-        TRY(token.reads_records, entry.boolean_or("read_records", false));
-        tokens.push_back(std::move(token));
-    }
-    return tokens;
+    return agent_api::read_message<std::vector<NamedToken>>(text, {.bytes = kNamedTokensFileLimit});
 }
 
 Result<std::vector<NamedToken>> read_named_tokens(const ClusterFolder& folder) {
@@ -79,11 +72,7 @@ Result<std::vector<NamedToken>> read_named_tokens(const ClusterFolder& folder) {
 
 Result<void> write_named_tokens(const ClusterFolder& folder,
                                 const std::vector<NamedToken>& tokens) {
-    Json::Value root;
-    root["tokens"] = Json::arrayValue;
-    for (const auto& token : tokens) {
-        root["tokens"].append(describe_token(token))["sha256"] = token.digest;
-    }
+    const auto root = json_object({{"tokens", agent_api::to_object(tokens)}});
     TRY_VOID(make_folders(folder.pki(), kPrivateFolder));
     return write_file_durably(named_tokens_file(folder), to_json(root, true) + "\n", kPrivateFile);
 }

@@ -5,8 +5,8 @@
 
 #include <boost/algorithm/string/replace.hpp>
 
+#include "common/agent_api/members.hpp"
 #include "common/base/files.hpp"
-#include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "common/jvm_options/shell_words.hpp"
 #include "common/net/address.hpp"
@@ -15,25 +15,6 @@ namespace ballast::coordinator {
 namespace {
 
 constexpr const char* kUnknownHost = "unknown.invalid";
-
-Result<Attachment> parse_attachment(std::string_view text) {
-    TRY(const auto root, parse_json(text));
-    const JsonView view(root);
-    Attachment attachment;
-    auto& connection = attachment.connection;
-    TRY(connection.bootstrap, view.string("bootstrap"));
-    TRY(connection.properties, view.string("command_config"));
-    TRY(connection.directory, view.string("directory"));
-    TRY(connection.cluster_id, view.string("cluster_id"));
-    TRY(connection.allows_changes, view.boolean_or("allow_changes", false));
-    TRY(attachment.restart_command, view.strings("restart_command"));
-    TRY(attachment.reads_lag, view.boolean_or("consumer_lag", true));
-    TRY(connection.controllers, view.string_or("controllers", ""));
-    TRY(attachment.upgrade_version, view.string_or("upgrade_version", ""));
-    TRY(attachment.upgrade_command, view.strings("upgrade_command"));
-    TRY(attachment.metrics_address, view.string_or("metrics_address", ""));
-    return attachment;
-}
 
 // ssh hands its arguments to a remote shell, and takes a leading dash for an option.
 bool is_plain_host(const std::string& host) {
@@ -67,28 +48,31 @@ std::vector<std::string> Attachment::command_for(const std::string& version) con
     return command;
 }
 
+void members(auto& json, Attachment& attachment) {
+    auto& connection = attachment.connection;
+    json.required("bootstrap", connection.bootstrap);
+    json.required("command_config", connection.properties);
+    json.required("directory", connection.directory);
+    json.required("cluster_id", connection.cluster_id);
+    json("allow_changes", connection.allows_changes);
+    json("restart_command", attachment.restart_command);
+    json("consumer_lag", attachment.reads_lag);
+    json("controllers", connection.controllers);
+    json("upgrade_version", attachment.upgrade_version);
+    json("upgrade_command", attachment.upgrade_command);
+    json("metrics_address", attachment.metrics_address);
+}
+
 Result<Attachment> read_attachment(const ClusterFolder& folder) {
     TRY(const auto text, read_file(folder.attachment()));
-    auto attachment = parse_attachment(text);
+    auto attachment = agent_api::read_message<Attachment>(text);
     return attachment
                ? attachment
                : std::unexpected(in_context(attachment.error(), folder.attachment().string()));
 }
 
 Result<void> write_attachment(const ClusterFolder& folder, const Attachment& attachment) {
-    const auto& connection = attachment.connection;
-    Json::Value root;
-    root["bootstrap"] = connection.bootstrap;
-    root["command_config"] = connection.properties.string();
-    root["directory"] = connection.directory.string();
-    root["cluster_id"] = connection.cluster_id;
-    root["allow_changes"] = connection.allows_changes;
-    root["restart_command"] = text_array(attachment.restart_command);
-    root["consumer_lag"] = attachment.reads_lag;
-    root["controllers"] = connection.controllers;
-    root["upgrade_version"] = attachment.upgrade_version;
-    root["upgrade_command"] = text_array(attachment.upgrade_command);
-    root["metrics_address"] = attachment.metrics_address;
+    const auto root = agent_api::to_object(attachment);
     return write_file_durably(folder.attachment(), to_json(root, true), kPrivateFile);
 }
 

@@ -1,8 +1,7 @@
 #include "coordinator/platform/attached/node_restart.hpp"
 
 #include <fmt/format.h>
-#include <json/value.h>
-#include "common/base/json.hpp"
+#include "common/agent_api/members.hpp"
 #include "coordinator/operations/journal/operation_book.hpp"
 #include "coordinator/operations/stalls.hpp"
 
@@ -70,30 +69,21 @@ bool should_abandon(const NodeRestart& restart, RestartOwner owner, bool is_runn
     return is_running || restart.has_left();
 }
 
+void members(auto& json, NodeRestart& restart) {
+    json.required("command_id", restart.command_id);
+    json.required("incarnation", restart.incarnation);
+    json.required("pid", restart.process.pid);
+    json.required("start_ticks", restart.process.start_ticks);
+    json("active", restart.is_active);
+    json.required("failure", restart.failure);
+}
+
 std::string restart_to_json(const NodeRestart& restart) {
-    Json::Value root;
-    root["command_id"] = restart.command_id;
-    root["incarnation"] = restart.incarnation;
-    root["pid"] = restart.process.pid;
-    root["start_ticks"] = Json::UInt64{restart.process.start_ticks};
-    root["active"] = restart.is_active;
-    root["failure"] = restart.failure;
-    return to_json(root);
+    return to_json(agent_api::to_object(restart));
 }
 
 Result<NodeRestart> parse_restart(std::string_view text) {
-    TRY(const auto root, parse_json(text));
-    const JsonView view(root);
-    NodeRestart restart;
-    TRY(restart.command_id, view.string("command_id"));
-    TRY(restart.incarnation, view.string("incarnation"));
-    TRY(const auto pid, view.integer("pid"));
-    TRY(const auto ticks, view.integer("start_ticks"));
-    restart.process = {.pid = static_cast<pid_t>(pid),
-                       .start_ticks = static_cast<std::uint64_t>(ticks)};
-    TRY(restart.is_active, view.boolean_or("active", false));
-    TRY(restart.failure, view.string("failure"));
-    return restart;
+    return agent_api::read_message<NodeRestart>(text);
 }
 
 }  // namespace ballast::coordinator
