@@ -53,7 +53,9 @@ int run_command(const Invocation& invocation, const std::vector<std::string>& wo
     if (const auto meant = check_bootstrap(invocation.bootstrap, choice); !meant) {
         return report_error(terminal, meant.error());
     }
-    return invocation.arguments.command->run(Reader(invocation.arguments), choice, terminal);
+    const auto code =
+        invocation.arguments.command->run(Reader(invocation.arguments), choice, terminal);
+    return code ? *code : report_refused(code.error(), terminal);
 }
 
 int run(const std::vector<std::string>& words) {

@@ -7,7 +7,6 @@
 #include "common/base/json.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/operations/staged_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
@@ -124,7 +123,7 @@ Result<int> run_quorum_recover(const Reader& read, const ClusterChoice& choice,
 
 std::vector<CommandSpec> quorum_rows() {
     return {{.path = "quorum recover",
-             .run = reporting<run_quorum_recover>,
+             .run = run_quorum_recover,
              .summary = "Rebuild a KRaft quorum that lost most of its disks",
              .text = "Finds the newest surviving copy of the metadata log, on a controller or a "
                      "broker, and restarts the quorum from it. Changes that only the lost disks "

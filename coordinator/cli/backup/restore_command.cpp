@@ -8,7 +8,6 @@
 #include "coordinator/cli/backup/backup_options.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/operations/run_change.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
 #include "coordinator/host/restore/restore.hpp"
@@ -131,8 +130,7 @@ Json::Value restore_result(const Backup& backup, const RestoreOutcome& outcome) 
     return result;
 }
 
-Result<void> restore_from_file(const Reader& read, const ClusterChoice& choice,
-                               Terminal& terminal) {
+Result<int> restore_from_file(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     // This comes first because the file does not exist in the coordinator's pod.
     if (const auto present = find_cluster(choice.name, choice.dir)) {
         TRY_VOID(check_not_in_kubernetes(*present, true));
@@ -166,11 +164,11 @@ Result<void> restore_from_file(const Reader& read, const ClusterChoice& choice,
     } else {
         print_restored(backup, outcome, terminal);
     }
-    return {};
+    return kExitDone;
 }
 
-Result<void> take_over_from_file(const Reader& read, const ClusterChoice& choice,
-                                 Terminal& terminal) {
+Result<int> take_over_from_file(const Reader& read, const ClusterChoice& choice,
+                                Terminal& terminal) {
     if (read.text("only")) {
         return fail(ErrorKind::invalid, "--take-over restores the whole backup; omit --only");
     }
@@ -201,7 +199,7 @@ Result<void> take_over_from_file(const Reader& read, const ClusterChoice& choice
         terminal.write(printable(fmt::format("host {} can take over with the backup from {}",
                                              plan.host.name, backup.created)) +
                        "\n");
-        return {};
+        return kExitDone;
     }
     if (!outcome.plan.conflicts.empty() &&
         !confirm_effects(guard::irreversible_effects("This replaces a running coordinator."),
@@ -224,13 +222,12 @@ Result<void> take_over_from_file(const Reader& read, const ClusterChoice& choice
         "host {} now runs the coordinator at {}\nThe previous one is fenced. Hosts and "
         "workstations learn the new address from the agents.\nnext: ballast health --name {}\n",
         plan.host.name, coordinator_url(plan.host.address), backup.cluster));
-    return {};
+    return kExitDone;
 }
 
-int run_restore(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto done =
-        (read.flag("take-over") ? take_over_from_file : restore_from_file)(read, choice, terminal);
-    return done ? kExitDone : report_error(terminal, done.error());
+Result<int> run_restore(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    return (read.flag("take-over") ? take_over_from_file : restore_from_file)(read, choice,
+                                                                              terminal);
 }
 
 CommandSpec restore_spec() {

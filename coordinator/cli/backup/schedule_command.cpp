@@ -6,7 +6,6 @@
 #include "coordinator/cli/backup/backup_options.hpp"
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 
 namespace ballast::cli {
@@ -39,12 +38,10 @@ Result<Json::Value> read_or_set_schedule(const Reader& read, const ClusterChoice
     return call_admin(choice, {.method = "PUT", .path = "/v1/backup-schedule", .body = body});
 }
 
-int run_coordinator_backups(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto answer = read_or_set_schedule(read, choice);
-    if (!answer) {
-        return report_error(terminal, answer.error());
-    }
-    const auto& schedule = terminal.result() = *answer;
+Result<int> run_coordinator_backups(const Reader& read, const ClusterChoice& choice,
+                                    Terminal& terminal) {
+    TRY(const auto answer, read_or_set_schedule(read, choice));
+    const auto& schedule = terminal.result() = answer;
     if (schedule["directory"].asString().empty()) {
         terminal.write("scheduled backups are off\n");
         return kExitDone;

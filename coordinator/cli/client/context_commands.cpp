@@ -11,7 +11,6 @@
 #include "coordinator/cli/client/contexts.hpp"
 #include "coordinator/cli/client/pod_command.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/table.hpp"
@@ -55,11 +54,9 @@ Result<int> run_context_add(const Reader& read, const ClusterChoice& /*choice*/,
     const auto& name = read.argument();
     const auto archive = read.text("archive").value_or("");
     if (archive.empty() == !read.flag("kubernetes")) {
-        return report_error(terminal,
-                            {ErrorKind::invalid,
-                             "specify where the cluster runs: either --kubernetes, or --archive "
-                             "FILE with the operator bundle from `ballast nodes prepare`",
-                             {}});
+        return fail(ErrorKind::invalid,
+                    "specify where the cluster runs: either --kubernetes, or --archive "
+                    "FILE with the operator bundle from `ballast nodes prepare`");
     }
     if (!archive.empty()) {
         TRY_VOID(add_cluster_of(archive, name));
@@ -154,7 +151,7 @@ Result<int> run_context_export(const Reader& read, const ClusterChoice& choice,
 CommandSpec context_export_spec() {
     return {
         .path = "context export",
-        .run = reporting<run_context_export>,
+        .run = run_context_export,
         .summary = "Write an operator bundle for another workstation",
         .text =
             "For a cluster on several hosts. The bundle has this workstation's operator key and "
@@ -170,7 +167,7 @@ CommandSpec context_export_spec() {
 CommandSpec context_add_spec() {
     return {
         .path = "context add",
-        .run = reporting<run_context_add>,
+        .run = run_context_add,
         .summary = "Register a remote cluster under a local name",
         .text =
             "Afterward, `ballast COMMAND --name NAME` runs against that cluster.\nFor a cluster in "
@@ -212,7 +209,7 @@ CommandSpec context_add_spec() {
 
 CommandSpec context_list_spec() {
     return {.path = "context list",
-            .run = reporting<run_context_list>,
+            .run = run_context_list,
             .summary = "List the registered remote clusters",
             .text =
                 "Lists the contexts that were added with --kubernetes. The table also names the "

@@ -9,7 +9,6 @@
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/operations/run_change.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/up/offline_change.hpp"
 #include "coordinator/platform/hosts/stored_state.hpp"
@@ -64,7 +63,7 @@ Result<void> send_adopted_state(const ChosenNodes& cluster, const agent_api::Age
                                                                   : answers.front();
 }
 
-Result<void> adopt_from_node(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_adopt(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     TRY_VOID(find_nodes(choice, {read.argument()}));
     TRY(const auto cluster, find_nodes(choice, {}));
     TRY(const int own, coordinator_generation(cluster.folder, choice));
@@ -92,12 +91,7 @@ Result<void> adopt_from_node(const Reader& read, const ClusterChoice& choice, Te
         fmt::format("the configuration and members of {} are now revision {}; the coordinator "
                     "adopts it within seconds, or at its next start\n",
                     read.argument(), state.generation));
-    return {};
-}
-
-int run_adopt(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto done = adopt_from_node(read, choice, terminal);
-    return done ? kExitDone : report_error(terminal, done.error());
+    return kExitDone;
 }
 
 }  // namespace

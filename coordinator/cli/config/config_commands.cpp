@@ -8,7 +8,6 @@
 #include "coordinator/cli/config/document_check.hpp"
 #include "coordinator/cli/config/render_files.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 
@@ -145,7 +144,7 @@ OptionSpec document_file() {
 
 CommandSpec config_validate_spec() {
     return {.path = "config validate",
-            .run = reporting<run_config_validate>,
+            .run = run_config_validate,
             .summary = "Check a cluster configuration for errors",
             .text =
                 "Prints each problem as file:line:column: key: message, with a suggested "
@@ -164,7 +163,7 @@ CommandSpec config_validate_spec() {
 
 CommandSpec config_render_spec() {
     return {.path = "config render",
-            .run = reporting<run_config_render>,
+            .run = run_config_render,
             .summary = "Show the files that each node would get",
             .text =
                 "Prints the files that Ballast generates from a cluster configuration, such as "

@@ -11,7 +11,6 @@
 #include "common/base/utf8.hpp"
 #include "common/document/document.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/host/client/document_file.hpp"
@@ -91,8 +90,7 @@ Result<int> run_config_import(const Reader& read, const ClusterChoice& /*choice*
     auto& not_declared = files.declarations.left_out;
     if (!has_cluster && declared.empty() && values.empty()) {
         print_list(terminal, "These objects and fields were not imported:", not_declared);
-        return report_error(terminal,
-                            {ErrorKind::invalid, "the files have no topic or user to import", {}});
+        return fail(ErrorKind::invalid, "the files have no topic or user to import");
     }
     std::ranges::move(files.declarations.warnings, std::back_inserter(imported.warnings));
     std::ranges::move(files.warnings, std::back_inserter(imported.warnings));
@@ -146,7 +144,7 @@ Result<int> run_config_import(const Reader& read, const ClusterChoice& /*choice*
 CommandSpec config_import_spec() {
     return {
         .path = "config import",
-        .run = reporting<run_config_import>,
+        .run = run_config_import,
         .summary = "Convert Kafka, Strimzi or Bitnami files to YAML",
         .text =
             "Prints a cluster configuration with the same KRaft or ZooKeeper mode, listeners, "

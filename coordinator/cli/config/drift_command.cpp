@@ -4,12 +4,10 @@
 #include "common/base/json.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/operations/operation_exit_codes.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/operations/run_change.hpp"
 #include "coordinator/cli/operations/run_operation.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
 
@@ -66,7 +64,7 @@ Result<int> run_drift_reset(const Reader& read, const ClusterChoice& choice, Ter
 CommandSpec drift_reset_spec() {
     return with_consents(
         {.path = "drift reset",
-         .run = reporting<run_drift_reset>,
+         .run = run_drift_reset,
          .summary = "Remove dynamic configs that were set by hand",
          .text =
              "Removes the dynamic values of these settings from all brokers, so that the cluster "

@@ -102,14 +102,11 @@ Result<Draft> make_draft(const ClusterChoice& choice) {
     return draft;
 }
 
-int run_edit(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_edit(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     start_operation_result(false, terminal);
     terminal.result()["changes"] = Json::arrayValue;
-    const auto draft = make_draft(choice);
-    if (!draft) {
-        return report_error(terminal, draft.error());
-    }
-    const auto& file = draft->file;
+    TRY(const auto draft, make_draft(choice));
+    const auto& file = draft.file;
     std::error_code ignored;
     const auto edited = run_editor(file);
     const auto text = edited ? read_file(file) : std::unexpected(edited.error());
@@ -118,7 +115,7 @@ int run_edit(const Reader& read, const ClusterChoice& choice, Terminal& terminal
         return report_error(terminal, text.error());
     }
     int code = kExitDone;
-    if (*text == draft->text) {
+    if (*text == draft.text) {
         terminal.write("nothing was changed\n");
     } else {
         // The time in the editor does not count toward --timeout.

@@ -4,7 +4,6 @@
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/config/declaration_apply.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/operations/run_change.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
@@ -52,7 +51,7 @@ Result<int> run_override_drop(const Reader& read, const ClusterChoice& choice, T
 std::vector<CommandSpec> override_rows() {
     return {
         {.path = "overrides list",
-         .run = reporting<run_override_list>,
+         .run = run_override_list,
          .summary = "List the changes that override declarations",
          .text =
              "If you change a declared value with a command, the API or the dashboard, the "
@@ -61,7 +60,7 @@ std::vector<CommandSpec> override_rows() {
          .examples = {{"ballast overrides list", "List all overrides"}},
          .exit_codes = {{0, "the result was printed"}, {3, kNoCoordinator}}},
         {.path = "overrides drop",
-         .run = reporting<run_override_drop>,
+         .run = run_override_drop,
          .summary = "Return to the declared values",
          .text = "The declared values apply again at once, including a revoked ACL or the password "
                  "in a passwordFile. A value that could lose records is only reported, with the "

@@ -7,7 +7,6 @@
 #include "common/document/secrets.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
 #include "coordinator/plan/changes/revision_text.hpp"
@@ -137,7 +136,7 @@ CommandSpec revisions_spec() {
 
 CommandSpec revisions_show_spec() {
     return {.path = "revisions show",
-            .run = reporting<run_revisions_show>,
+            .run = run_revisions_show,
             .summary = "Print the current or an earlier configuration",
             .text =
                 "Prints a configuration that you can edit and pass to `ballast apply`. Secrets are "
@@ -157,7 +156,7 @@ CommandSpec revisions_show_spec() {
 CommandSpec revisions_diff_spec() {
     return {
         .path = "revisions diff",
-        .run = reporting<run_revisions_diff>,
+        .run = run_revisions_diff,
         .summary = "Show the differences between two revisions",
         .text = "Prints each key that differs, with its old and its new value.",
         .arguments = {revision_argument("The older revision", true),

@@ -70,22 +70,15 @@ std::string explain_page(const Json::Value& setting, const Terminal& terminal) {
     return page + "\n" + without_marks(setting["explanation"].asString()) + "\n";
 }
 
-int print_setting(Page page, const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+template <Page page>
+int print_setting(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto& words = read.all_arguments();
     const auto setting =
         ask(choice, {.target = fmt::format("/v1/nodes/{}/settings/{}", words.at(0), words.at(1))});
     return print_or_report(setting, read.output(), page, terminal);
 }
 
-int run_config_get(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    return print_setting(value_page, read, choice, terminal);
-}
-
-int run_config_explain(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    return print_setting(explain_page, read, choice, terminal);
-}
-
-CommandSpec about_setting(std::string_view path, Handler run, std::string_view summary,
+CommandSpec about_setting(std::string_view path, const Handler& run, std::string_view summary,
                           std::string_view text, ExampleSpec example) {
     return {.path = path,
             .run = run,
@@ -105,17 +98,19 @@ CommandSpec about_setting(std::string_view path, Handler run, std::string_view s
 }  // namespace
 
 std::vector<CommandSpec> setting_rows() {
-    return {about_setting(
-                "config get", run_config_get, "Print the effective value of a broker setting",
-                "Prints only the value that the running broker uses, or an empty line if the key "
-                "is not set.",
-                {"ballast config get kafka-0 num.io.threads", "Print one setting of kafka-0"}),
-            about_setting(
-                "config explain", run_config_explain, "Show where a broker setting comes from",
-                "Shows the effective value and its source, the value in the cluster configuration, "
-                "whether a change needs a restart, and Kafka's documentation of the key.",
-                {"ballast config explain kafka-0 log.retention.ms",
-                 "Find out where the retention time is set"})};
+    return {
+        about_setting(
+            "config get", print_setting<value_page>,
+            "Print the effective value of a broker setting",
+            "Prints only the value that the running broker uses, or an empty line if the key "
+            "is not set.",
+            {"ballast config get kafka-0 num.io.threads", "Print one setting of kafka-0"}),
+        about_setting(
+            "config explain", print_setting<explain_page>, "Show where a broker setting comes from",
+            "Shows the effective value and its source, the value in the cluster configuration, "
+            "whether a change needs a restart, and Kafka's documentation of the key.",
+            {"ballast config explain kafka-0 log.retention.ms",
+             "Find out where the retention time is set"})};
 }
 
 }  // namespace ballast::cli

@@ -8,10 +8,8 @@
 #include "coordinator/cli/config/apply_command.hpp"
 #include "coordinator/cli/existing/attached_upgrade.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/operations/operation_exit_codes.hpp"
 #include "coordinator/cli/operations/staged_operation.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/reconcile/finalize_stages.hpp"
 #include "coordinator/state/cluster_index.hpp"
@@ -112,10 +110,8 @@ Result<int> run_upgrade_finalize(const Reader& read, const ClusterChoice& choice
         return finalize_features(read, choice, terminal);
     }
     if (read.flag("eligible-leaders")) {
-        return report_error(
-            terminal, {ErrorKind::refused,
-                       "--eligible-leaders requires KRaft mode, and this cluster uses ZooKeeper",
-                       {}});
+        return fail(ErrorKind::refused,
+                    "--eligible-leaders requires KRaft mode, and this cluster uses ZooKeeper");
     }
     const auto version = document::minor_version(present.kafka.version);
     return apply_upgrade_step(fmt::format("kafka.config.{}={}", document::kProtocolKey, version),
@@ -168,7 +164,7 @@ CommandSpec upgrade_spec() {
                        .help = "For an attached cluster, upgrade only the nodes with this role"});
     return {
         .path = "upgrade",
-        .run = reporting<run_upgrade>,
+        .run = run_upgrade,
         .summary = "Perform a rolling upgrade of Kafka",
         .text =
             "This is the same as `ballast apply --set kafka.version=VERSION`. One broker restarts "
@@ -194,7 +190,7 @@ CommandSpec upgrade_finalize_spec() {
     codes.front() = {0, "the upgrade is finalized; if the command does not wait, that has started"};
     return {
         .path = "upgrade finalize",
-        .run = reporting<run_upgrade_finalize>,
+        .run = run_upgrade_finalize,
         .summary = "Finalize an upgrade; this cannot be undone",
         .text =
             "In KRaft mode, raises metadata.version and the other feature levels one at a time, "
@@ -214,7 +210,7 @@ CommandSpec upgrade_finalize_spec() {
 
 CommandSpec upgrade_revert_spec() {
     return {.path = "upgrade revert",
-            .run = reporting<run_upgrade_revert>,
+            .run = run_upgrade_revert,
             .summary = "Downgrade to the previous Kafka version",
             .text =
                 "Performs a rolling downgrade with the same safety checks as an upgrade. The rest "

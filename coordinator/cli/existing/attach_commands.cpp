@@ -13,7 +13,7 @@
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/existing/attached_service.hpp"
 #include "coordinator/cli/existing/connection_options.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
+#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/operations/roll_parts.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
@@ -277,7 +277,7 @@ std::vector<CommandSpec> attach_rows() {
                             .help = "The name by which other commands select the cluster"};
     return {
         {.path = "attach",
-         .run = reporting<run_attach>,
+         .run = run_attach,
          .summary = "Operate a Kafka cluster that Ballast did not create",
          .text = "Starts a coordinator on this host that connects to the brokers as a client. "
                  "Nothing is installed on them. These commands then work: health, status, top, "
@@ -318,7 +318,7 @@ std::vector<CommandSpec> attach_rows() {
                         {4, "the name or directory is in use"}},
          .ignores_context = true},
         {.path = "detach",
-         .run = reporting<run_detach>,
+         .run = run_detach,
          .summary = "Stop operating an attached cluster",
          .text = "Stops the coordinator, deletes its journal, and deletes the canary topic if it "
                  "created one. The brokers are not touched. The command is refused until "

@@ -8,7 +8,6 @@
 #include "common/base/files.hpp"
 #include "common/net/run_here.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/platform/hosts/node_unit.hpp"
 #include "coordinator/platform/local/addresses.hpp"
@@ -106,7 +105,7 @@ Result<void> start_attached_coordinator(const ClusterFolder& folder, const Clust
 
 std::vector<CommandSpec> attached_service_rows() {
     return {{.path = "coordinator unit",
-             .run = reporting<run_coordinator_unit>,
+             .run = run_coordinator_unit,
              .summary = "Print the systemd unit for an attached cluster",
              .text = "With this unit, the coordinator starts at boot, as the user who attached the "
                      "cluster. Save it as /etc/systemd/system/ballast-NAME.service. It takes over "
@@ -119,7 +118,7 @@ std::vector<CommandSpec> attached_service_rows() {
                             {4, "the cluster is not attached"}},
              .ignores_context = true},
             {.path = "coordinator serve",
-             .run = reporting<run_coordinator_serve>,
+             .run = run_coordinator_serve,
              .summary = "Serve an attached cluster in the foreground",
              .text = "The unit from `ballast coordinator unit` runs this. Another service manager "
                      "must start it again whenever it exits, because `ballast attach` and `ballast "

@@ -9,7 +9,6 @@
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/existing/connection_options.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
 #include "coordinator/cli/status/pages.hpp"
@@ -279,14 +278,11 @@ Result<Json::Value> make_doctor_report(const Reader& read, const ClusterChoice& 
     return report;
 }
 
-int run_doctor(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_doctor(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     forbid_core_dumps();
-    const auto report = make_doctor_report(read, choice, terminal);
-    if (!report) {
-        return report_error(terminal, report.error());
-    }
-    print(*report, read.output(), doctor_page, terminal);
-    return doctor_exit_code(*report, read.text("fail-on").value_or("warning"));
+    TRY(const auto report, make_doctor_report(read, choice, terminal));
+    print(report, read.output(), doctor_page, terminal);
+    return doctor_exit_code(report, read.text("fail-on").value_or("warning"));
 }
 
 }  // namespace

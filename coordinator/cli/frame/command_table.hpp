@@ -3,10 +3,12 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <span>
 #include <string_view>
 #include <vector>
+#include "common/base/result.hpp"
 #include "common/base/risk.hpp"
 
 namespace ballast::cli {
@@ -93,8 +95,10 @@ struct OperationSpec {
     std::string_view unavailable_help = {};
 };
 
-// Runs a command whose arguments have been checked, and returns its exit code.
-using Handler = int (*)(const Reader& read, const ClusterChoice& choice, Terminal& terminal);
+// Runs a command whose arguments have been checked. Returns its exit code, or an error that has not
+// been reported yet.
+using Handler =
+    std::function<Result<int>(const Reader& read, const ClusterChoice& choice, Terminal& terminal)>;
 
 struct CommandSpec {
     std::string_view path;  // "topic create"

@@ -11,11 +11,9 @@
 #include "common/base/units.hpp"
 #include "coordinator/admin/groups/group_json.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/groups/group_output.hpp"
 #include "coordinator/cli/operations/run_change.hpp"
 #include "coordinator/cli/output/answer.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/preview_page.hpp"
 #include "coordinator/cli/output/table.hpp"
@@ -180,7 +178,7 @@ OptionSpec lag_above(std::string_view help) {
 CommandSpec group_list_spec() {
     return {
         .path = "group list",
-        .run = reporting<run_group_list>,
+        .run = run_group_list,
         .summary = "List consumer groups and their lag",
         .text =
             "LAG is the consumer lag: the number of records past the group's committed offsets, "
@@ -208,7 +206,7 @@ CommandSpec group_list_spec() {
 
 CommandSpec group_describe_spec() {
     return {.path = "group describe",
-            .run = reporting<run_group_describe>,
+            .run = run_group_describe,
             .summary = "Show a consumer group's members, offsets and lag",
             .text =
                 "The table has a row for each partition of the topics that the group reads or has "
@@ -232,7 +230,7 @@ constexpr std::string_view kWhere = "the target offset";
 CommandSpec group_reset_spec() {
     return {
         .path = "group reset",
-        .run = reporting<run_group_reset>,
+        .run = run_group_reset,
         .summary = "Reset the offsets of a consumer group",
         .text =
             "The command shows the current and the new offset of each partition and asks for "
@@ -292,7 +290,7 @@ CommandSpec group_reset_spec() {
 
 CommandSpec group_delete_spec() {
     return {.path = "group delete",
-            .run = reporting<run_group_delete>,
+            .run = run_group_delete,
             .summary = "Delete a consumer group and its offsets",
             .text =
                 "The command is refused while the group has active members. Consumers that join "
@@ -311,7 +309,7 @@ CommandSpec group_delete_spec() {
 
 CommandSpec group_settings_spec() {
     return {.path = "group settings",
-            .run = reporting<run_group_settings>,
+            .run = run_group_settings,
             .summary = "Show the settings of a group",
             .text = "The list has every group setting that the brokers know. It needs Kafka 4.",
             .arguments = {{.value = value(ValueKind::group, "GROUP"), .help = "Name of the group"}},
@@ -325,7 +323,7 @@ CommandSpec group_settings_spec() {
 CommandSpec group_alter_spec() {
     return {
         .path = "group alter",
-        .run = reporting<run_group_alter>,
+        .run = run_group_alter,
         .summary = "Change the settings of a group",
         .text =
             "The command shows the changes and applies them. It asks for confirmation if the "

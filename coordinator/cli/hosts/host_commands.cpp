@@ -10,8 +10,6 @@
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/table.hpp"
 #include "coordinator/cli/security/password_command.hpp"
 #include "coordinator/host/client/interrupt_wait.hpp"
@@ -82,21 +80,18 @@ int run_hosts_list(const Reader& read, const ClusterChoice& choice, Terminal& te
     return print_or_report(hosts, read.output(), hosts_page, terminal);
 }
 
-int run_hosts_remove(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto removed =
-        is_host_name(read.argument())
-            ? call_admin(choice, {.method = "DELETE", .path = "/v1/hosts/" + read.argument()})
-            : fail(ErrorKind::invalid, "this is not a host name; `ballast hosts` lists the hosts");
-    if (!removed) {
-        return report_error(terminal, removed.error());
+Result<int> run_hosts_remove(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    if (!is_host_name(read.argument())) {
+        return fail(ErrorKind::invalid, "this is not a host name; `ballast hosts` lists the hosts");
     }
-    terminal.result() = *removed;
+    TRY(terminal.result(),
+        call_admin(choice, {.method = "DELETE", .path = "/v1/hosts/" + read.argument()}));
     terminal.write(
         fmt::format("removed host {}; the coordinator no longer accepts its certificate\nRun "
                     "`ballast node uninstall` on that host.\n",
                     read.argument()));
     if (read.flag("rotate-password")) {
-        return reporting<rotate_inter_broker_password>(read, choice, terminal);
+        return rotate_inter_broker_password(read, choice, terminal);
     }
     terminal.write(terminal.suggested(
         "If it has ever run a node, it still knows the inter-broker password, which gives full "
@@ -104,7 +99,9 @@ int run_hosts_remove(const Reader& read, const ClusterChoice& choice, Terminal& 
     return 0;
 }
 
-Result<void> serve_host(const std::filesystem::path& dir, Terminal& terminal) {
+Result<int> run_hosts_serve(const Reader& /*read*/, const ClusterChoice& choice,
+                            Terminal& terminal) {
+    const auto& dir = choice.dir;
     if (dir.empty() || !is_present(HostServiceFiles(dir).credentials())) {
         return fail(ErrorKind::not_found,
                     "--dir must name the cluster directory of a joined host; run `ballast join` "
@@ -135,12 +132,7 @@ Result<void> serve_host(const std::filesystem::path& dir, Terminal& terminal) {
         while (::waitpid(-1, nullptr, WNOHANG) > 0) {
         }
     }
-    return {};
-}
-
-int run_hosts_serve(const Reader& /*read*/, const ClusterChoice& choice, Terminal& terminal) {
-    const auto served = serve_host(choice.dir, terminal);
-    return served ? 0 : report_error(terminal, served.error());
+    return 0;
 }
 
 }  // namespace

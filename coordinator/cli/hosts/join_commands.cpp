@@ -6,8 +6,6 @@
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/host/client/document_file.hpp"
 #include "coordinator/host/service/coordinator_host.hpp"
@@ -114,7 +112,7 @@ Result<int> run_join(const Reader& read, const ClusterChoice& choice, Terminal& 
     return kExitDone;
 }
 
-Result<void> init_first_host(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_init(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     TRY(const auto file, open_document(read.argument()));
     TRY(auto reading, read_document(file, nullptr, {}, document::Reach::network));
     for (const auto& warning : reading.warnings) {
@@ -129,9 +127,9 @@ Result<void> init_first_host(const Reader& read, const ClusterChoice& choice, Te
         fmt::format("the coordinator is running at {}\n", coordinator_url(joined.address)));
     report_joined(joined, terminal);
     if (joined.missing_hosts == 0) {
-        return {};
+        return kExitDone;
     }
-    return with_privileges([&]() -> Result<void> {
+    TRY_VOID(with_privileges([&]() -> Result<void> {
         TRY(const auto token,
             request_join_token({.name = wanted.name}, {.reusable = true}, terminal));
         terminal.write(
@@ -140,12 +138,8 @@ Result<void> init_first_host(const Reader& read, const ClusterChoice& choice, Te
                         options.user.empty() ? "" : " --create-user --user " + options.user,
                         options.rack.empty() ? "" : " --rack RACK"));
         return {};
-    });
-}
-
-int run_init(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto done = init_first_host(read, choice, terminal);
-    return done ? kExitDone : report_error(terminal, done.error());
+    }));
+    return kExitDone;
 }
 
 std::vector<OptionSpec> with_host_options(std::vector<OptionSpec> options) {
@@ -211,7 +205,7 @@ CommandSpec init_spec() {
 CommandSpec join_spec() {
     return {
         .path = "join",
-        .run = reporting<run_join>,
+        .run = run_join,
         .summary = "Join this host to a multi-host cluster",
         .text =
             "Checks the coordinator against the CA fingerprint in the token, and this host's name "
@@ -248,7 +242,7 @@ CommandSpec join_spec() {
 
 CommandSpec join_token_spec() {
     return {.path = "join-token create",
-            .run = reporting<run_join_token_create>,
+            .run = run_join_token_create,
             .summary = "Create a token with which hosts can join",
             .text =
                 "Prints the `ballast join` command to run on the host. The token works once unless "
@@ -285,7 +279,7 @@ std::vector<CommandSpec> join_rows() {
             join_spec(),
             join_token_spec(),
             {.path = "join-token revoke",
-             .run = reporting<run_join_token_revoke>,
+             .run = run_join_token_revoke,
              .summary = "Revoke all join tokens",
              .text = "Hosts that have already joined are not affected.",
              .options = {result_output()},

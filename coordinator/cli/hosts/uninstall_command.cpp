@@ -7,7 +7,6 @@
 #include "common/base/text.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/operations/run_change.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/host/service/coordinator_host.hpp"
 #include "coordinator/host/service/host_setup.hpp"
@@ -77,7 +76,8 @@ Result<void> confirm_uninstall(const Reader& read, const MachineRecord& record,
                                         " Remove nodes with `ballast scale` first, or add --yes");
 }
 
-Result<void> uninstall_host(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_node_uninstall(const Reader& read, const ClusterChoice& choice,
+                               Terminal& terminal) {
     TRY(const auto home, find_home(choice.name, choice.dir));
     TRY(const auto record, read_machine_record(home));
     TRY(const auto site, enter_home(record.cluster, {.dir = home}));
@@ -96,7 +96,7 @@ Result<void> uninstall_host(const Reader& read, const ClusterChoice& choice, Ter
         TRY_VOID(remove_entries(home, kCoordinatorEntries, {}));
         terminal.write(
             "the replaced coordinator and its keys were removed; the nodes keep running\n");
-        return {};
+        return kExitDone;
     }
     TRY_VOID(confirm_uninstall(read, record, terminal));
     TRY_VOID(stop_service(site, "host"));
@@ -117,12 +117,7 @@ Result<void> uninstall_host(const Reader& read, const ClusterChoice& choice, Ter
     terminal.write(fmt::format("cluster {} was uninstalled from this host; its data and keys {}\n",
                                record.cluster,
                                kept_in.empty() ? "were deleted" : "are in " + kept_in.string()));
-    return {};
-}
-
-int run_node_uninstall(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto done = uninstall_host(read, choice, terminal);
-    return done ? kExitDone : report_error(terminal, done.error());
+    return kExitDone;
 }
 
 }  // namespace

@@ -8,10 +8,8 @@
 #include "coordinator/cli/client/coordinator_absence.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/install/prepared_archives.hpp"
 #include "coordinator/cli/operations/run_change.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/host/install/machine_install.hpp"
 #include "coordinator/host/install/machine_prepare.hpp"
@@ -129,11 +127,9 @@ Result<int> run_coordinator_move(const Reader& read, const ClusterChoice& choice
                                  Terminal& terminal) {
     TRY(const auto folder, find_cluster(choice.name, choice.dir));
     if (!is_on_machines(folder)) {
-        return report_error(
-            terminal,
-            {ErrorKind::refused,
-             folder.root.string() + " is a single-host cluster, so its coordinator cannot be moved",
-             {}});
+        return fail(
+            ErrorKind::refused,
+            folder.root.string() + " is a single-host cluster, so its coordinator cannot be moved");
     }
     TRY(const auto made, prepare_machines({.document = {},
                                            .hosts = read.all_arguments().at(1),
@@ -179,7 +175,7 @@ Result<int> run_node_install(const Reader& read, const ClusterChoice& choice, Te
 CommandSpec nodes_prepare_spec() {
     CommandSpec spec{
         .path = "nodes prepare",
-        .run = reporting<run_nodes_prepare>,
+        .run = run_nodes_prepare,
         .summary = "Create the host bundles for a multi-host cluster",
         .text =
             "Assigns the nodes of the cluster configuration to the hosts in HOSTS, and creates "
@@ -223,7 +219,7 @@ CommandSpec nodes_prepare_spec() {
 CommandSpec node_install_spec() {
     return {
         .path = "node install",
-        .run = reporting<run_node_install>,
+        .run = run_node_install,
         .summary = "Install a host bundle and start its nodes",
         .text =
             "Run this command on the host that the bundle was created for. It installs systemd "
@@ -264,7 +260,7 @@ CommandSpec node_install_spec() {
 
 CommandSpec coordinator_move_spec() {
     return {.path = "coordinator move",
-            .run = reporting<run_coordinator_move>,
+            .run = run_coordinator_move,
             .summary = "Move the coordinator to another host",
             .text =
                 "Sets `coordinator:` in HOSTS and recreates the bundles, as `ballast nodes "

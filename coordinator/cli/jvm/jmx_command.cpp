@@ -9,7 +9,6 @@
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/jvm/bean_page.hpp"
 #include "coordinator/cli/jvm/bean_words.hpp"
 #include "coordinator/cli/jvm/optional_arguments.hpp"
@@ -139,7 +138,7 @@ Result<int> run_jmx(const Reader& read, const ClusterChoice& choice, Terminal& t
 
 CommandSpec jmx_spec() {
     return {.path = "jmx",
-            .run = reporting<run_jmx>,
+            .run = run_jmx,
             .summary = "Read JMX MBeans from the nodes' JVMs",
             .text =
                 "The command lists the MBeans that match PATTERN. If only one MBean on a node "

@@ -6,7 +6,6 @@
 #include "coordinator/cli/jvm/log_level_words.hpp"
 #include "coordinator/cli/jvm/logger_output.hpp"
 #include "coordinator/cli/jvm/optional_arguments.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 
 namespace ballast::cli {
@@ -45,23 +44,18 @@ Result<void> carry_out(const ClusterChoice& choice, const LogLevelOrder& order,
     return {};
 }
 
-int run_log_level(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_log_level(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     std::vector<LoggerRow> rows;
-    const auto order = read_log_level_words(read.all_arguments());
-    const auto done =
-        order ? carry_out(choice, *order, rows) : Result<void>(std::unexpected(order.error()));
+    TRY(const auto order, read_log_level_words(read.all_arguments()));
+    const auto done = carry_out(choice, order, rows);
     if (!rows.empty()) {
         terminal.write(render_loggers(rows, read.output(), terminal));
     }
-    if (!done) {
-        return report_error(terminal, done.error());
-    }
+    TRY_VOID(done);
     if (rows.empty()) {
-        return report_error(
-            terminal,
-            {ErrorKind::not_found, fmt::format("no broker has a logger '{}'", order->logger), {}});
+        return fail(ErrorKind::not_found, fmt::format("no broker has a logger '{}'", order.logger));
     }
-    if (order->level && read.output() == OutputFormat::table) {
+    if (order.level && read.output() == OutputFormat::table) {
         terminal.write_error(
             "the change lasts until the broker restarts; to make it permanent, set `logging:` in "
             "the cluster configuration\n");

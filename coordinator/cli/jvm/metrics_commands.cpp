@@ -10,7 +10,6 @@
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/jvm/metric_samples.hpp"
 #include "coordinator/cli/jvm/rule_check_page.hpp"
 #include "coordinator/cli/output/answer.hpp"
@@ -80,9 +79,8 @@ Result<int> run_metrics(const Reader& read, const ClusterChoice& choice, Termina
     }
     terminal.write(render_samples(families, answers.size() > 1, read.output(), terminal));
     if (code == kExitDone && families.empty()) {
-        return report_error(terminal, {has_gaps ? ErrorKind::unreachable : ErrorKind::not_found,
-                                       "no sample matches '" + grep + "'",
-                                       {}});
+        return fail(has_gaps ? ErrorKind::unreachable : ErrorKind::not_found,
+                    "no sample matches '" + grep + "'");
     }
     return code;
 }
@@ -106,7 +104,7 @@ Result<int> run_metrics_check(const Reader& read, const ClusterChoice& choice, T
 CommandSpec metrics_spec() {
     return {
         .path = "metrics",
-        .run = reporting<run_metrics>,
+        .run = run_metrics,
         .summary = "Print the Prometheus metrics of nodes",
         .text =
             "The command prints the samples from each node's /metrics endpoint, sorted by name and "
@@ -131,7 +129,7 @@ CommandSpec metrics_spec() {
 
 CommandSpec metrics_check_spec() {
     return {.path = "metrics check",
-            .run = reporting<run_metrics_check>,
+            .run = run_metrics_check,
             .summary = "Test a jmx_exporter rule file against a node",
             .text =
                 "The command reports which metrics the file would export on the node, which rules "

@@ -8,7 +8,6 @@
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/coordinator_absence.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/logs/coordinator_log_source.hpp"
 #include "coordinator/cli/logs/event_line.hpp"
 #include "coordinator/cli/logs/line_pattern.hpp"
@@ -101,7 +100,7 @@ Result<int> run_events(const Reader& read, const ClusterChoice& choice, Terminal
 
 CommandSpec events_spec() {
     return {.path = "events",
-            .run = reporting<run_events>,
+            .run = run_events,
             .summary = "Show node events in chronological order",
             .text =
                 "Prints one line for each state change, action and refused request, with its code "

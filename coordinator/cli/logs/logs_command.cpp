@@ -9,7 +9,6 @@
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/coordinator_absence.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/logs/coordinator_log_source.hpp"
 #include "coordinator/cli/logs/log_stream.hpp"
 #include "coordinator/cli/logs/offline_log_source.hpp"
@@ -85,7 +84,7 @@ Result<int> run_logs(const Reader& read, const ClusterChoice& choice, Terminal& 
 
 CommandSpec logs_spec() {
     return {.path = "logs",
-            .run = reporting<run_logs>,
+            .run = run_logs,
             .summary = "Print the logs of nodes, merged by time",
             .text =
                 "Prints the logs of the named nodes, or of all nodes. A stack trace counts as part "

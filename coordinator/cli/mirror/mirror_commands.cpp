@@ -12,7 +12,6 @@
 #include "coordinator/cli/mirror/mirror_clients.hpp"
 #include "coordinator/cli/mirror/mirror_rights.hpp"
 #include "coordinator/cli/operations/run_change.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/mirror/broker_link.hpp"
 #include "coordinator/mirror/creation.hpp"
@@ -146,9 +145,7 @@ class MirrorCommand {
             const auto lost = outcome ? outcome->lost_topics : options.accepts_loss_in;
             record_event("cutover", {lost.begin(), lost.end()});
         }
-        if (!outcome) {
-            return std::unexpected(outcome.error());
-        }
+        TRY_VOID(outcome);
         print_repeats(*outcome);
         return finish(outcome_json(*outcome, name_));
     }
@@ -351,15 +348,11 @@ class MirrorCommand {
 };
 
 template <Result<int> (MirrorCommand::*command)()>
-int run_on_target(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto run = [&]() -> Result<int> {
-        if (!read.all_arguments().empty()) {
-            TRY_VOID(check_mirror_name(read.argument()));
-        }
-        return (MirrorCommand(read, choice, terminal).*command)();
-    };
-    const auto code = run();
-    return code ? *code : report_error(terminal, code.error());
+Result<int> run_on_target(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    if (!read.all_arguments().empty()) {
+        TRY_VOID(check_mirror_name(read.argument()));
+    }
+    return (MirrorCommand(read, choice, terminal).*command)();
 }
 
 OptionSpec text_option(std::string_view name, std::string_view placeholder, std::string_view help) {

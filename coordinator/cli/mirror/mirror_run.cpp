@@ -11,7 +11,6 @@
 #include "coordinator/cli/mirror/maker_process.hpp"
 #include "coordinator/cli/mirror/mirror_clients.hpp"
 #include "coordinator/cli/mirror/mirror_target.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/host/client/interrupt_wait.hpp"
 #include "coordinator/mirror/broker_link.hpp"
@@ -316,17 +315,13 @@ class MirrorRunner {
     }
 };
 
-Result<void> supervise_mirror(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_mirror(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     TRY_VOID(check_mirror_name(read.argument()));
     TRY(auto target, MirrorTarget::open(read, choice));
     TRY_VOID(maker_client(*target.cluster(), target.file()));
     TRY(auto java, MakerProcess::find_command(read.text("kafka-home").value_or("")));
-    return MirrorRunner(read, terminal, std::move(target), std::move(java)).run();
-}
-
-int run_mirror(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto done = supervise_mirror(read, choice, terminal);
-    return done ? kExitDone : report_error(terminal, done.error());
+    TRY_VOID(MirrorRunner(read, terminal, std::move(target), std::move(java)).run());
+    return kExitDone;
 }
 
 }  // namespace

@@ -6,7 +6,6 @@
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/node/agent_upgrade.hpp"
 #include "coordinator/cli/node/orders.hpp"
 #include "coordinator/cli/node/several_nodes.hpp"
@@ -60,7 +59,7 @@ Result<int> run_agent_upgrade(const Reader& read, const ClusterChoice& choice, T
 CommandSpec agent_upgrade_spec() {
     return {
         .path = "agent upgrade",
-        .run = reporting<run_agent_upgrade>,
+        .run = run_agent_upgrade,
         .summary = "Upgrade the agents without restarting Kafka",
         .text =
             "Replaces the ballast-agent binary on one node at a time while the JVMs keep running. "

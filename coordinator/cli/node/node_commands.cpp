@@ -9,7 +9,6 @@
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/platform/hosts/node_unit.hpp"
 #include "coordinator/platform/local/program_folder.hpp"
 #include "coordinator/state/cluster_index.hpp"
@@ -70,23 +69,20 @@ bool is_harmless(const std::string& name) {
     return is_alphanumeric_or(name, "._-");
 }
 
-int run_node_unit(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto input = unit_input(read.argument(), read.text("user").value_or(""), choice);
-    const auto unit = input ? render_unit(*input) : std::unexpected(input.error());
-    if (!unit) {
-        return report_error(terminal, unit.error());
-    }
-    terminal.result()["node"] = input->node.name;
-    terminal.result()["user"] = input->user;
-    terminal.result()["unit"] = *unit;
+Result<int> run_node_unit(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    TRY(const auto input, unit_input(read.argument(), read.text("user").value_or(""), choice));
+    TRY(const auto unit, render_unit(input));
+    terminal.result()["node"] = input.node.name;
+    terminal.result()["user"] = input.user;
+    terminal.result()["unit"] = unit;
     if (!terminal.collects_result()) {
-        terminal.write(*unit);
+        terminal.write(unit);
     }
-    if (input->node.secrets_dir.string().starts_with("/run/user/")) {
+    if (input.node.secrets_dir.string().starts_with("/run/user/")) {
         terminal.write_error(
             fmt::format("note: the node's secrets are stored in {}, which exists only while {} is "
                         "logged in\nnext: loginctl enable-linger {}\n",
-                        input->node.secrets_dir.string(), input->user, input->user));
+                        input.node.secrets_dir.string(), input.user, input.user));
     }
     return 0;
 }

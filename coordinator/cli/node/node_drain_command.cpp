@@ -11,7 +11,6 @@
 #include "coordinator/cli/node/several_nodes.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/operations/run_operation.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/preview_page.hpp"
 #include "coordinator/operations/drains/drained_brokers.hpp"
@@ -143,17 +142,13 @@ Result<Preview> drain_change_preview(const Reader& read, const ClusterChoice& ch
     return preview;
 }
 
-int run_node_drain(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_node_drain(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     if (read.flag("dry-run")) {
         return report_dry_run(drain_change_preview(read, choice), terminal);
     }
     const auto waiting = read_waiting(read);
-    const auto coordinator = coordinator_of(choice);
-    const auto drains = coordinator ? request_drain_change(*coordinator, read, terminal)
-                                    : std::unexpected(coordinator.error());
-    if (!drains) {
-        return report_refused(drains.error(), terminal);
-    }
+    TRY(const auto coordinator, coordinator_of(choice));
+    TRY(const auto drains, request_drain_change(coordinator, read, terminal));
     int code = kExitDone;
     bool has_stopped_waiting = false;
     const auto follow = [&](const Coordinator& server, const api::Operation& drain) {
@@ -162,7 +157,7 @@ int run_node_drain(const Reader& read, const ClusterChoice& choice, Terminal& te
         has_stopped_waiting = !end;
         return end ? report_drain_end(*end, read.path() == "node undrain", terminal) : end.error();
     };
-    for (const auto& drain : *drains) {
+    for (const auto& drain : drains) {
         const int followed = run_operation({.waiting = waiting,
                                             .begin = [&](const Coordinator&) { return drain; },
                                             .follow = follow},

@@ -7,7 +7,6 @@
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/node/node_page.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
@@ -70,7 +69,7 @@ Result<int> run_node_show(const Reader& read, const ClusterChoice& choice, Termi
 
 CommandSpec node_show_spec() {
     return {.path = "node show",
-            .run = reporting<run_node_show>,
+            .run = run_node_show,
             .summary = "Show a node's state, problems and history",
             .text =
                 "Shows the node's state and how long it has been in it, any problem with the "

@@ -6,12 +6,10 @@
 #include "common/base/json_array.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/operations/operation_exit_codes.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/operations/staged_operation.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/reconcile/replica_stages.hpp"
 
@@ -48,7 +46,7 @@ Result<int> run_replace_replica(const Reader& read, const ClusterChoice& choice,
 std::vector<CommandSpec> replace_replica_rows() {
     return {
         {.path = "node replace-replica",
-         .run = reporting<run_replace_replica>,
+         .run = run_replace_replica,
          .summary = "Replace a broker's damaged copy of one partition",
          .text =
              "Verifies the checksums of all copies, moves the leadership to a sound one, and "

@@ -9,7 +9,6 @@
 #include "common/base/text.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/operations/operation_exit_codes.hpp"
 #include "coordinator/cli/operations/operation_pages.hpp"
 #include "coordinator/cli/operations/operation_show.hpp"
@@ -65,12 +64,11 @@ Result<ChosenOperation> chosen_operation(const Reader& read, Result<Coordinator>
     return ChosenOperation{std::move(coordinator), std::move(id)};
 }
 
-int print_operation(decltype(&operation_page) page, const Reader& read, const ClusterChoice& choice,
-                    Terminal& terminal) {
-    const auto chosen = chosen_operation(read, coordinator_of(choice));
-    const auto operation =
-        chosen ? get_operation(chosen->coordinator, chosen->id) : std::unexpected(chosen.error());
-    return print_or_report(operation, read.output(), page, terminal);
+template <auto page>
+Result<int> print_operation(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    TRY(const auto chosen, chosen_operation(read, coordinator_of(choice)));
+    return print_or_report(get_operation(chosen.coordinator, chosen.id), read.output(), page,
+                           terminal);
 }
 
 Result<api::Operation> request_steering(std::string_view verb, const Reader& read,
@@ -91,19 +89,13 @@ Result<api::Operation> request_steering(std::string_view verb, const Reader& rea
     return operation;
 }
 
-int preview_verb(std::string_view verb, const Reader& read, const ClusterChoice& choice,
-                 Terminal& terminal) {
-    const auto chosen = chosen_operation(read, coordinator_of(choice));
-    return report_dry_run(
-        chosen ? ask_for_preview(choice, fmt::format("/v1/plan/operations/{}/{}", chosen->id, verb))
-               : std::unexpected(chosen.error()),
-        terminal);
-}
-
-int steer(std::string_view verb, std::string_view wanted_state, const Reader& read,
-          const ClusterChoice& choice, Terminal& terminal) {
+Result<int> steer(std::string_view verb, std::string_view wanted_state, const Reader& read,
+                  const ClusterChoice& choice, Terminal& terminal) {
     if (read.flag("dry-run")) {
-        return preview_verb(verb, read, choice, terminal);
+        TRY(const auto chosen, chosen_operation(read, coordinator_of(choice)));
+        return report_dry_run(
+            ask_for_preview(choice, fmt::format("/v1/plan/operations/{}/{}", chosen.id, verb)),
+            terminal);
     }
     return run_operation(
         {.waiting = read_waiting(read),
@@ -122,31 +114,26 @@ int run_operations_list(const Reader& read, const ClusterChoice& choice, Termina
                            operation_list_page, terminal);
 }
 
-int run_operations_watch(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_operations_watch(const Reader& read, const ClusterChoice& choice,
+                                 Terminal& terminal) {
     const auto deadline = read_deadline(read);
-    const auto chosen = chosen_operation(read, coordinator_of(choice));
-    return chosen ? show_operation(chosen->coordinator, chosen->id, read.output(),
-                                   Told::each_change, deadline, terminal)
-                  : report_error(terminal, chosen.error());
+    TRY(const auto chosen, chosen_operation(read, coordinator_of(choice)));
+    return show_operation(chosen.coordinator, chosen.id, read.output(), Told::each_change, deadline,
+                          terminal);
 }
 
-int run_operations_show(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    return print_operation(operation_page, read, choice, terminal);
-}
-
-int run_operations_explain(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    return print_operation(operation_story, read, choice, terminal);
-}
-
-int run_operations_pause(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_operations_pause(const Reader& read, const ClusterChoice& choice,
+                                 Terminal& terminal) {
     return steer("pause", "PAUSED", read, choice, terminal);
 }
 
-int run_operations_resume(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_operations_resume(const Reader& read, const ClusterChoice& choice,
+                                  Terminal& terminal) {
     return steer("resume", "DONE", read, choice, terminal);
 }
 
-int run_operations_cancel(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_operations_cancel(const Reader& read, const ClusterChoice& choice,
+                                  Terminal& terminal) {
     return steer("cancel", "CANCELLED", read, choice, terminal);
 }
 
@@ -188,7 +175,7 @@ CommandSpec list_spec() {
             .exit_codes = {{0, "the list was printed"}, {3, kNoCoordinator}}};
 }
 
-CommandSpec about_one(std::string_view path, Handler run, std::string_view summary,
+CommandSpec about_one(std::string_view path, const Handler& run, std::string_view summary,
                       std::string_view text, ExampleSpec example) {
     return {.path = path,
             .run = run,
@@ -232,8 +219,7 @@ CommandSpec watch_spec() {
 CommandSpec rollback_spec() {
     auto command = steering(
         about_one(
-            "operations rollback", reporting<run_operations_rollback>,
-            "Roll back a configuration change",
+            "operations rollback", run_operations_rollback, "Roll back a configuration change",
             "Starts a new operation that applies the cluster configuration from before the given "
             "one, with the same safety checks as `ballast apply`. It also undoes a cancelled or "
             "failed apply on the nodes that it has already changed. The rollback is refused if "
@@ -255,12 +241,13 @@ std::vector<CommandSpec> operation_rows() {
     return {
 
         list_spec(),
-        about_one("operations show", run_operations_show, "Show the progress of an operation",
+        about_one("operations show", print_operation<operation_page>,
+                  "Show the progress of an operation",
                   "Shows the state of the operation and of each of its nodes, what it is waiting "
                   "for, and the estimated time left.",
                   {"ballast operations show roll-3", "Show the operation roll-3"}),
         watch_spec(),
-        about_one("operations explain", run_operations_explain,
+        about_one("operations explain", print_operation<operation_story>,
                   "Show the steps of an operation and their reasons",
                   "Lists each batch with the reason why it was chosen, anything that was refused, "
                   "and what the operation is waiting for.",

@@ -5,7 +5,6 @@
 #include "common/base/advice.hpp"
 #include "common/base/json.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/preview_page.hpp"
 #include "coordinator/host/client/interrupt_wait.hpp"

@@ -6,7 +6,6 @@
 #include "common/base/json.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/operations/operation_exit_codes.hpp"
 #include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/operations/staged_operation.hpp"
@@ -178,7 +177,7 @@ std::vector<OptionSpec> with_choice(std::vector<OptionSpec> more) {
 CommandSpec rebalance_spec() {
     return {
         .path = "rebalance",
-        .run = reporting<run_rebalance>,
+        .run = run_rebalance,
         .summary = "Reassign partitions to balance the brokers",
         .text =
             "Balances bytes, replicas and leaders across the brokers, aiming for a difference of "
@@ -226,7 +225,7 @@ CommandSpec rebalance_spec() {
 
 CommandSpec plan_rebalance_spec() {
     return {.path = "plan rebalance",
-            .run = reporting<run_rebalance>,
+            .run = run_rebalance,
             .summary = "Show what a rebalance would move",
             .text =
                 "Shows how many partitions would be reassigned and how much data would be copied, "

@@ -9,7 +9,6 @@
 #include "common/document/migration.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/operations/run_operation.hpp"
 #include "coordinator/cli/operations/staged_operation.hpp"
@@ -195,7 +194,7 @@ std::vector<OptionSpec> migrate_options() {
 
 CommandSpec migrate_kraft_spec() {
     return {.path = "migrate kraft",
-            .run = reporting<run_migrate>,
+            .run = run_migrate,
             .summary = "Migrate a running cluster from ZooKeeper to KRaft",
             .text =
                 "The migration requires Kafka 3.9, and the cluster keeps serving clients. Three "
@@ -214,7 +213,7 @@ CommandSpec migrate_kraft_spec() {
 
 CommandSpec migrate_revert_spec() {
     return {.path = "migrate revert",
-            .run = reporting<run_migrate>,
+            .run = run_migrate,
             .summary = "Revert a KRaft migration to ZooKeeper",
             .text =
                 "Returns the cluster to ZooKeeper from any step of `ballast migrate kraft`, and "
@@ -229,7 +228,7 @@ CommandSpec migrate_revert_spec() {
 CommandSpec migrate_finalize_spec() {
     return {
         .path = "migrate finalize",
-        .run = reporting<run_migrate>,
+        .run = run_migrate,
         .summary = "Finalize a KRaft migration; this cannot be undone",
         .text =
             "All brokers must have switched to the controllers, and ZooKeeper must have caught up "

@@ -13,11 +13,9 @@
 #include "coordinator/cli/client/coordinator_absence.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/operations/operation_exit_codes.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/operations/staged_operation.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/scaling/balance_requests.hpp"
 #include "coordinator/cli/scaling/scale_defaults.hpp"
@@ -94,7 +92,7 @@ Result<int> run_scale(const Reader& read, const ClusterChoice& choice, Terminal&
 CommandSpec scale_spec() {
     return {
         .path = "scale",
-        .run = reporting<run_scale>,
+        .run = run_scale,
         .summary = "Add or remove brokers and other nodes",
         .text =
             "Changes the number of nodes while the cluster keeps serving clients. Scaling out "

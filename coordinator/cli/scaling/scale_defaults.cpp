@@ -11,7 +11,6 @@
 #include "coordinator/admin/topics/topic_client.hpp"
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 
 namespace ballast::cli {

@@ -9,10 +9,8 @@
 #include "common/base/units.hpp"
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/operations/run_change.hpp"
 #include "coordinator/cli/output/answer.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/preview_page.hpp"
 #include "coordinator/cli/output/table.hpp"
@@ -74,11 +72,10 @@ void print_acls(const std::vector<Acl>& acls, OutputFormat format, Terminal& ter
 Result<int> run_acl_missing(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     if (read.flag("allow") && !read.flag("yes") && !read_consent(read).lockout &&
         !terminal.can_ask()) {  // before the long wait
-        return report_error(
-            terminal, {ErrorKind::refused,
-                       "nothing was observed or changed: the ACLs that --allow creates lock "
-                       "out every client that was not observed. If that is intended, add --yes",
-                       "NOT_CONFIRMED"});
+        return fail(ErrorKind::refused,
+                    "nothing was observed or changed: the ACLs that --allow creates lock "
+                    "out every client that was not observed. If that is intended, add --yes",
+                    "NOT_CONFIRMED");
     }
     TRY_VOID(read_acls(choice));  // refused where nobody asks for any
     TRY(const auto observed, observe_requests(read.duration("for"), choice, terminal));
@@ -223,7 +220,7 @@ CommandSpec acl_list_spec() {
     options.push_back(output({"table", "json", "yaml"}));
     return {
         .path = "acl list",
-        .run = reporting<run_acl_list>,
+        .run = run_acl_list,
         .summary = "List ACLs",
         .text =
             "With --topic, --group, --transactional-id or --cluster, the command lists only the "
@@ -241,7 +238,7 @@ CommandSpec acl_list_spec() {
 CommandSpec acl_missing_spec() {
     return {
         .path = "acl missing",
-        .run = reporting<run_acl_missing>,
+        .run = run_acl_missing,
         .summary = "Find client requests that no ACL covers yet",
         .text =
             "The command lists the client requests that would be denied if "
@@ -269,7 +266,7 @@ CommandSpec acl_missing_spec() {
              "confirmed"}}};
 }
 
-CommandSpec acl_change_spec(std::string_view path, Handler run, std::string_view summary,
+CommandSpec acl_change_spec(std::string_view path, const Handler& run, std::string_view summary,
                             ExampleSpec example, std::vector<OptionSpec> more = {}) {
     return {
         .path = path,
@@ -301,7 +298,7 @@ CommandSpec acl_change_spec(std::string_view path, Handler run, std::string_view
 
 CommandSpec acl_remove_spec() {
     auto command = acl_change_spec(
-        "acl remove", reporting<run_acl_remove>, "Remove ACLs",
+        "acl remove", run_acl_remove, "Remove ACLs",
         {"ballast acl remove billing consume --topic orders --group billing",
          "Remove the ACLs that the same `acl allow` command created"},
         {{.name = "deny", .value = flag(), .help = "Remove deny ACLs instead of allow ACLs"}});
@@ -313,15 +310,14 @@ CommandSpec acl_remove_spec() {
 }  // namespace
 
 std::vector<CommandSpec> acl_rows() {
-    return {
-        acl_list_spec(), acl_missing_spec(),
-        acl_change_spec("acl allow", reporting<run_acl_create>, "Create ACLs that allow operations",
-                        {"ballast acl allow billing consume --topic orders --group billing",
-                         "Allow the user billing to consume from orders"}),
-        acl_change_spec("acl deny", reporting<run_acl_create>, "Create ACLs that deny operations",
-                        {"ballast acl deny billing delete --topic orders",
-                         "Deny deletion of orders, even if another ACL allows it"}),
-        acl_remove_spec()};
+    return {acl_list_spec(), acl_missing_spec(),
+            acl_change_spec("acl allow", run_acl_create, "Create ACLs that allow operations",
+                            {"ballast acl allow billing consume --topic orders --group billing",
+                             "Allow the user billing to consume from orders"}),
+            acl_change_spec("acl deny", run_acl_create, "Create ACLs that deny operations",
+                            {"ballast acl deny billing delete --topic orders",
+                             "Deny deletion of orders, even if another ACL allows it"}),
+            acl_remove_spec()};
 }
 
 }  // namespace ballast::cli

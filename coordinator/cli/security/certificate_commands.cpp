@@ -15,7 +15,6 @@
 #include "coordinator/cli/client/coordinator_absence.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/operations/run_change.hpp"
 #include "coordinator/cli/operations/run_operation.hpp"
@@ -140,7 +139,8 @@ class RotateCommand {
         : read_(read), choice_(choice), folder_(std::move(folder)), terminal_(terminal) {}
 
     int run() {
-        const int code = rotate();
+        const auto rotated = rotate();
+        const int code = rotated ? *rotated : report_refused(rotated.error(), terminal_);
         if (!unwritten_) {
             return code;
         }
@@ -152,12 +152,10 @@ class RotateCommand {
     }
 
   private:
-    int rotate() {
+    Result<int> rotate() {
         if (read_.flag("dry-run")) {
-            const auto plan = plan_staged(rotation_request(), choice_);
-            const auto code =
-                plan ? run_plan(*plan, "yes", read_, terminal_, {}) : std::unexpected(plan.error());
-            return code ? *code : report_refused(code.error(), terminal_);
+            TRY(const auto plan, plan_staged(rotation_request(), choice_));
+            return run_plan(plan, "yes", read_, terminal_, {});
         }
         const bool is_local = site_of(folder_).deployment == Deployment::local;
         const auto absence = coordinator_absence(folder_);
@@ -165,11 +163,10 @@ class RotateCommand {
             return through_coordinator();
         }
         if (!is_local) {
-            return report_refused(*absence, terminal_);
+            return std::unexpected(*absence);
         }
         choice_.on_acting_directly(*absence);
-        const auto code = directly();
-        return code ? *code : report_refused(code.error(), terminal_);
+        return directly();
     }
 
     const Reader& read_;
@@ -392,10 +389,10 @@ class RotateCommand {
     }
 };
 
-int run_certificates_rotate(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto folder = find_cluster(choice.name, choice.dir);
-    return folder ? RotateCommand(read, choice, *folder, terminal).run()
-                  : report_error(terminal, folder.error());
+Result<int> run_certificates_rotate(const Reader& read, const ClusterChoice& choice,
+                                    Terminal& terminal) {
+    TRY(auto folder, find_cluster(choice.name, choice.dir));
+    return RotateCommand(read, choice, std::move(folder), terminal).run();
 }
 
 CommandSpec certificates_spec() {
@@ -455,7 +452,7 @@ CommandSpec certificates_rotate_spec() {
 
 CommandSpec certificates_refresh_spec() {
     return {.path = "certificates refresh",
-            .run = reporting<run_certificates_refresh>,
+            .run = run_certificates_refresh,
             .summary = "Update this workstation's certificates",
             .text =
                 "For a cluster on several hosts, the command fetches the CA certificates that the "

@@ -11,8 +11,7 @@
 #include "common/document/listeners.hpp"
 #include "coordinator/admin/users/client_settings.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
-#include "coordinator/cli/output/errors.hpp"
+#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/security/user_copies.hpp"
 #include "coordinator/credentials/client_directory.hpp"
@@ -215,7 +214,7 @@ Result<int> store_client_directory(const std::string& directory, Json::Value res
 CommandSpec client_config_spec() {
     return {
         .path = "client-config",
-        .run = reporting<run_client_config>,
+        .run = run_client_config,
         .summary = "Print client settings, or write them to a directory",
         .text =
             "With --to, the command writes a directory that works on any machine. It has the "

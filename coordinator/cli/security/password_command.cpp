@@ -4,9 +4,7 @@
 #include <fmt/format.h>
 #include <json/value.h>
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/operations/staged_operation.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 
 namespace ballast::cli {
@@ -32,7 +30,7 @@ Result<int> rotate_inter_broker_password(const Reader& read, const ClusterChoice
 std::vector<CommandSpec> password_rows() {
     return {
         {.path = "secrets rotate",
-         .run = reporting<rotate_inter_broker_password>,
+         .run = rotate_inter_broker_password,
          .summary = "Rotate the inter-broker password",
          .text =
              "Brokers and controllers log in to each other as a super user, with a password that "

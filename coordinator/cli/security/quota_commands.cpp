@@ -5,7 +5,6 @@
 #include "common/base/json.hpp"
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/preview_page.hpp"
@@ -80,7 +79,7 @@ Result<int> run_quota_set(const Reader& read, const ClusterChoice& choice, Termi
 
 CommandSpec quota_list_spec() {
     return {.path = "quota list",
-            .run = reporting<run_quota_list>,
+            .run = run_quota_list,
             .summary = "List client quotas",
             .text =
                 "A <default> quota applies to every user, client ID or IP address that has no "
@@ -97,7 +96,7 @@ OptionSpec whose(std::string_view name, std::string_view placeholder, std::strin
 CommandSpec quota_set_spec() {
     return {
         .path = "quota set",
-        .run = reporting<run_quota_set>,
+        .run = run_quota_set,
         .summary = "Set or remove client quotas",
         .text =
             "Quotas take effect immediately, and each broker enforces them separately. A client "

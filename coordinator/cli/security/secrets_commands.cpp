@@ -11,7 +11,6 @@
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/security/user_copies.hpp"
 #include "coordinator/state/cluster_index.hpp"
@@ -56,7 +55,8 @@ std::string imported_secret_line(const Json::Value& item, bool dry_run) {
                : fmt::format("{}: not imported, because {}\n", what, item["reason"].asString());
 }
 
-Result<void> send_secrets(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_secrets_import(const Reader& read, const ClusterChoice& choice,
+                               Terminal& terminal) {
     TRY(const auto own, find_cluster(choice.name, choice.dir));
     const auto from = read.text("from");
     const bool dry_run = read.flag("dry-run");
@@ -92,12 +92,7 @@ Result<void> send_secrets(const Reader& read, const ClusterChoice& choice, Termi
                         "coordinator do not work, `ballast user rotate USER` issues new ones",
                         left_out, answer["items"].size()));
     }
-    return {};
-}
-
-int run_secrets_import(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto done = send_secrets(read, choice, terminal);
-    return done ? kExitDone : report_error(terminal, done.error());
+    return kExitDone;
 }
 
 }  // namespace

@@ -8,8 +8,6 @@
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
 #include "coordinator/state/cluster_index.hpp"
@@ -84,7 +82,7 @@ Result<Json::Value> identify_token(const ClusterFolder& folder, const std::strin
     return caller;
 }
 
-Result<void> use_token(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_token_use(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     TRY(const auto folder, find_cluster(choice.name, choice.dir));
     const auto stored = cli_token_file(folder);
     if (read.flag("reset")) {
@@ -96,7 +94,7 @@ Result<void> use_token(const Reader& read, const ClusterChoice& choice, Terminal
         terminal.result()["name"] = Json::Value();
         terminal.result()["role"] = Json::Value();
         terminal.write("this CLI now uses the cluster's default token\n");
-        return {};
+        return kExitDone;
     }
     TRY(const auto release, read_release(folder));
     if (release) {
@@ -113,17 +111,12 @@ Result<void> use_token(const Reader& read, const ClusterChoice& choice, Terminal
     terminal.write(printable(fmt::format("this CLI now uses the token {} with the role {}",
                                          caller["name"].asString(), caller["role"].asString())) +
                    "\n");
-    return {};
-}
-
-int run_token_use(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto done = use_token(read, choice, terminal);
-    return done ? kExitDone : report_error(terminal, done.error());
+    return kExitDone;
 }
 
 CommandSpec token_create_spec() {
     return {.path = "token create",
-            .run = reporting<run_token_create>,
+            .run = run_token_create,
             .summary = "Create a named API token",
             .text =
                 "Events show the token's name for every change that is made with it. A viewer can "
@@ -161,7 +154,7 @@ CommandSpec token_list_spec() {
 
 CommandSpec token_revoke_spec() {
     return {.path = "token revoke",
-            .run = reporting<run_token_revoke>,
+            .run = run_token_revoke,
             .summary = "Revoke a named API token",
             .text =
                 "The token and its browser sessions stop working immediately. Other tokens that "

@@ -12,9 +12,7 @@
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/operations/run_change.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/preview_page.hpp"
 #include "coordinator/cli/output/table.hpp"
@@ -181,7 +179,7 @@ ArgumentSpec one_user() {
 
 CommandSpec user_list_spec() {
     return {.path = "user list",
-            .run = reporting<run_user_list>,
+            .run = run_user_list,
             .summary = "List the users that can authenticate",
             .options = {output({"table", "json", "yaml"})},
             .examples = {{"ballast user list", "List all users and their credential types"}},
@@ -191,7 +189,7 @@ CommandSpec user_list_spec() {
 CommandSpec user_create_spec() {
     return {
         .path = "user create",
-        .run = reporting<run_user_create>,
+        .run = run_user_create,
         .summary = "Create a user with SCRAM or mTLS credentials",
         .text =
             "The user gets the credentials that the listeners require: a certificate signed by the "
@@ -217,7 +215,7 @@ CommandSpec user_create_spec() {
 CommandSpec user_rotate_spec() {
     return {
         .path = "user rotate",
-        .run = reporting<run_user_rotate>,
+        .run = run_user_rotate,
         .summary = "Issue a new password and certificate for a user",
         .text =
             "The old password stops working immediately. Open connections keep working, and "
@@ -246,7 +244,7 @@ CommandSpec user_rotate_spec() {
 
 CommandSpec user_delete_spec() {
     return {.path = "user delete",
-            .run = reporting<run_user_delete>,
+            .run = run_user_delete,
             .summary = "Delete a user and end its access",
             .text =
                 "The command deletes the user's password, revokes all its certificates, closes its "

@@ -6,7 +6,6 @@
 #include "coordinator/admin/users/user_directory.hpp"
 #include "coordinator/cli/client/coordinator_absence.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/state/cluster_index.hpp"
 #include "coordinator/state/cluster_site.hpp"

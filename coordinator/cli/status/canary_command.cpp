@@ -7,7 +7,6 @@
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/cluster_status.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/status/canary_page.hpp"
 #include "coordinator/host/client/interrupt_wait.hpp"
@@ -95,19 +94,13 @@ Result<judge::Report> measure(const Reader& read, const BrokerAccess& access,
     return judge->finish([&](std::chrono::milliseconds time) { return impatience.wait(time); });
 }
 
-int run_canary(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto cluster = find_nodes_for_client(choice);
-    const auto access =
-        cluster ? broker_access(choice, *cluster) : std::unexpected(cluster.error());
-    if (!access) {
-        return report_error(terminal, access.error());
-    }
+Result<int> run_canary(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    TRY(const auto cluster, find_nodes_for_client(choice));
+    TRY(const auto access, broker_access(choice, cluster));
     CanaryProgress progress(terminal, read.output());
-    const auto report = measure(read, *access, progress);
+    const auto report = measure(read, access, progress);
     progress.end();
-    if (!report) {
-        return report_error(terminal, report.error());
-    }
+    TRY_VOID(report);
     terminal.write(render_report(*report, read.output(), terminal));
     return !report->clean() ? kExitNo : report->whole() ? kExitDone : kExitUnreachable;
 }

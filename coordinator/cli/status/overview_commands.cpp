@@ -7,9 +7,7 @@
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/client/pod_command.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/output/answer.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/status/pages.hpp"
 #include "coordinator/cli/status/top_clients.hpp"
@@ -55,21 +53,18 @@ Result<Json::Value> ask_top(const Coordinator& coordinator, OutputFormat format)
     return nodes;
 }
 
-int watch_top(const Coordinator& coordinator, OutputFormat format, Terminal& terminal) {
+Result<int> watch_top(const Coordinator& coordinator, OutputFormat format, Terminal& terminal) {
     constexpr std::chrono::seconds kPeriod{1};
     InterruptWait interrupts;
     LiveArea area(terminal);
     do {
-        const auto nodes = ask_top(coordinator, format);
-        if (!nodes) {
-            return report_error(terminal, nodes.error());
-        }
+        TRY(const auto nodes, ask_top(coordinator, format));
         if (is_structured(format)) {
-            terminal.write(stream_item(*nodes, format));
+            terminal.write(stream_item(nodes, format));
         } else if (terminal.is_tty()) {
-            area.show(to_live_lines(top_page(*nodes, terminal)));
+            area.show(to_live_lines(top_page(nodes, terminal)));
         } else {
-            terminal.write(top_page(*nodes, terminal) + "\n");
+            terminal.write(top_page(nodes, terminal) + "\n");
         }
     } while (!terminal.reader_gone() && !interrupts.wait(kPeriod));
     return kExitDone;
@@ -133,7 +128,7 @@ Result<int> run_dashboard(const Reader& read, const ClusterChoice& choice, Termi
 
 CommandSpec health_spec() {
     return {.path = "health",
-            .run = reporting<run_health>,
+            .run = run_health,
             .summary = "Check the health of the cluster",
             .text =
                 "Prints a verdict, the findings behind it, and the nodes that are not safe to "
@@ -152,7 +147,7 @@ CommandSpec health_spec() {
 
 CommandSpec top_spec() {
     return {.path = "top",
-            .run = reporting<run_top>,
+            .run = run_top,
             .summary = "Show leaders, ISR and disk usage for each node",
             .text =
                 "Shows the leaders, partitions, ISR state and disk usage of each broker, followed "
@@ -188,7 +183,7 @@ CommandSpec top_spec() {
 
 CommandSpec may_stop_spec() {
     return {.path = "may-stop",
-            .run = reporting<run_may_stop>,
+            .run = run_may_stop,
             .summary = "Check whether nodes can be stopped safely",
             .text =
                 "Answers yes only if, with all of these nodes stopped together, every partition "
@@ -216,7 +211,7 @@ CommandSpec may_stop_spec() {
 
 CommandSpec dashboard_spec() {
     return {.path = "dashboard",
-            .run = reporting<run_dashboard>,
+            .run = run_dashboard,
             .summary = "Print a one-time login link for the dashboard",
             .text =
                 "The dashboard shows and manages nodes, topics, consumer groups, operations and "

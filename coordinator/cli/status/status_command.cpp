@@ -7,9 +7,7 @@
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/output/answer.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/status/status_output.hpp"
 #include "coordinator/cli/status/system_inits.hpp"
 #include "coordinator/host/client/clean_stop.hpp"
@@ -108,7 +106,7 @@ std::string appended(const ClusterStatus& status, OutputFormat format, const Ter
     return to_rfc3339(now) + '\n' + render_status(status, format, terminal, now) + '\n';
 }
 
-int watch(OutputFormat format, const ClusterFolder& folder, Terminal& terminal) {
+Result<int> watch(OutputFormat format, const ClusterFolder& folder, Terminal& terminal) {
     constexpr std::chrono::seconds kPeriod{1};
     const SystemClock clock;
     InterruptWait interrupts;
@@ -117,15 +115,12 @@ int watch(OutputFormat format, const ClusterFolder& folder, Terminal& terminal) 
     const bool redraw =
         terminal.is_tty() && (format == OutputFormat::table || format == OutputFormat::wide);
     do {
-        const auto status = look(folder, format);
-        if (!status) {
-            return report_error(terminal, status.error());
-        }
-        ClusterStatus now = without_memory(*status);
+        TRY(const auto status, look(folder, format));
+        ClusterStatus now = without_memory(status);
         if (redraw) {
-            area.show(to_live_lines(render_status(*status, format, terminal, clock.wall())));
+            area.show(to_live_lines(render_status(status, format, terminal, clock.wall())));
         } else if (now != shown) {
-            terminal.write(appended(*status, format, terminal, clock.wall()));
+            terminal.write(appended(status, format, terminal, clock.wall()));
         }
         shown = std::move(now);
     } while (!terminal.reader_gone() && !interrupts.wait(kPeriod));
@@ -148,7 +143,7 @@ Result<int> run_status(const Reader& read, const ClusterChoice& choice, Terminal
 CommandSpec status_spec() {
     return {
         .path = "status",
-        .run = reporting<run_status>,
+        .run = run_status,
         .summary = "Show the state and address of each node",
         .text =
             "Queries all agents in parallel and waits up to 2 seconds for each. A node whose agent "

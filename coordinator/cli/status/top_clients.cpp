@@ -7,7 +7,6 @@
 
 #include "common/base/json.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
@@ -93,7 +92,8 @@ Result<void> check_top_options(const Reader& read) {
     return {};
 }
 
-int run_top_clients(const Reader& read, const Coordinator& coordinator, Terminal& terminal) {
+Result<int> run_top_clients(const Reader& read, const Coordinator& coordinator,
+                            Terminal& terminal) {
     Json::Value body(Json::objectValue);
     if (const auto by = read.text("by")) {
         body["by"] = *by;
@@ -102,23 +102,18 @@ int run_top_clients(const Reader& read, const Coordinator& coordinator, Terminal
         body["seconds"] = std::chrono::ceil<std::chrono::seconds>(read.duration("for")).count();
     }
     InterruptWait interrupts;
-    const auto started = ask_coordinator(
-        coordinator, {.method = "POST", .target = kClientLoadPath, .body = to_json(body)});
-    if (!started) {
-        return report_error(terminal, started.error());
-    }
+    TRY(const auto started,
+        ask_coordinator(coordinator,
+                        {.method = "POST", .target = kClientLoadPath, .body = to_json(body)}));
     if (!is_structured(read.output())) {
         terminal.write_error(
             fmt::format("measuring the clients for {}; press Ctrl-C to cancel\n",
-                        format_duration(std::chrono::seconds{(*started)["seconds"].asInt()})));
+                        format_duration(std::chrono::seconds{started["seconds"].asInt()})));
     }
-    const auto measured = await_measurement(coordinator, *started, interrupts);
-    if (!measured) {
-        return report_error(terminal, measured.error());
-    }
-    print(*measured, read.output(), top_clients_page, terminal);
+    TRY(const auto measured, await_measurement(coordinator, started, interrupts));
+    print(measured, read.output(), top_clients_page, terminal);
     if (!is_structured(read.output())) {
-        print_each_warning(terminal, (*measured)["warnings"]);
+        print_each_warning(terminal, measured["warnings"]);
     }
     return kExitDone;
 }

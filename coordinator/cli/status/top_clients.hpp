@@ -14,7 +14,7 @@ namespace ballast::cli {
 // Errors: invalid, if the options of `top` do not go together.
 Result<void> check_top_options(const Reader& read);
 
-int run_top_clients(const Reader& read, const Coordinator& coordinator, Terminal& terminal);
+Result<int> run_top_clients(const Reader& read, const Coordinator& coordinator, Terminal& terminal);
 
 // Shows a finished measurement as a table.
 std::string top_clients_page(const Json::Value& measurement, const Terminal& terminal);

@@ -5,7 +5,6 @@
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/logs/coordinator_log_source.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/host/client/coordinator_client.hpp"
 #include "coordinator/host/client/interrupt_wait.hpp"
@@ -51,23 +50,19 @@ Result<WrittenBundle> collect(const ChosenNodes& chosen, bool whole_cluster,
          .file = file});
 }
 
-int run_support(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_support(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto& named = read.all_arguments();
-    const auto chosen = find_nodes(choice, named);
-    const auto written = chosen ? collect(*chosen, named.empty(), read.text("output").value_or(""))
-                                : std::unexpected(chosen.error());
-    if (!written) {
-        return report_error(terminal, written.error());
-    }
+    TRY(const auto chosen, find_nodes(choice, named));
+    TRY(const auto written, collect(chosen, named.empty(), read.text("output").value_or("")));
     auto& result = terminal.result();
-    result["file"] = written->file.string();
-    result["nodes"] = json_array(chosen->nodes, &NodeIdentity::name);
-    result["unreachable"] = json_array(written->unreachable);
-    for (const auto& name : written->unreachable) {
+    result["file"] = written.file.string();
+    result["nodes"] = json_array(chosen.nodes, &NodeIdentity::name);
+    result["unreachable"] = json_array(written.unreachable);
+    for (const auto& name : written.unreachable) {
         print_warning(terminal,
                       name + " is unreachable, so the bundle has only its files on this host");
     }
-    terminal.write(written->file.string() + '\n');
+    terminal.write(written.file.string() + '\n');
     terminal.write_error(
         "note: secrets are masked, but the logs contain host, topic and user names; review "
         "MANIFEST.txt before you share the bundle\n");

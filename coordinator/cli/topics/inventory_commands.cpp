@@ -11,7 +11,6 @@
 #include "common/base/json_array.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/operations/run_change.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/errors.hpp"
@@ -116,7 +115,7 @@ Result<int> run_import(const Reader& read, const ClusterChoice& choice, Terminal
 
 CommandSpec export_inventory_spec() {
     return {.path = "export",
-            .run = reporting<run_export>,
+            .run = run_export,
             .summary = "Export topics, configs, quotas and ACLs as JSON",
             .text =
                 "Prints the metadata that Kafka stores, without records, internal topics, "
@@ -137,7 +136,7 @@ CommandSpec export_inventory_spec() {
 CommandSpec import_inventory_spec() {
     return {
         .path = "import",
-        .run = reporting<run_import>,
+        .run = run_import,
         .summary = "Restore topics, configs, quotas and ACLs",
         .text =
             "Compares FILE with the cluster, shows the differences and applies them. Missing "

@@ -19,7 +19,6 @@
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/cluster_status.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/topics/java_launch.hpp"
 #include "coordinator/cli/topics/kafka_tools.hpp"
 #include "coordinator/platform/local/java_home.hpp"
@@ -198,18 +197,13 @@ Result<std::vector<std::string>> command_line(const Reader& read, const ClusterC
 }
 
 // Returns only where the tool cannot be run.
-int run_kafka_tool(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    auto words = command_line(read, choice);
-    if (!words) {
-        return report_error(terminal, words.error());
-    }
-    const auto argv = to_argv(*words);
+Result<int> run_kafka_tool(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    TRY(auto words, command_line(read, choice));
+    const auto argv = to_argv(words);
     std::signal(SIGPIPE, SIG_DFL);
     ::execv(argv.front(), argv.data());
-    return report_error(
-        terminal, {ErrorKind::io,
-                   fmt::format("{}: {}", words->front(), std::generic_category().message(errno)),
-                   {}});
+    return fail(ErrorKind::io,
+                fmt::format("{}: {}", words.front(), std::generic_category().message(errno)));
 }
 
 CommandSpec kafka_spec() {

@@ -4,7 +4,6 @@
 
 #include "common/base/json.hpp"
 #include "common/base/units.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
@@ -55,22 +54,20 @@ std::string open_transaction_table(const api::TopicProducers& topic, const Termi
     return "\n" + table.render(terminal) + (has_late ? late_transaction_advice(topic.topic) : "");
 }
 
-int run_topic_producers(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_topic_producers(const Reader& read, const ClusterChoice& choice,
+                                Terminal& terminal) {
     AdminCall call{.path = "/v1/topics/" + read.argument() + "/producers"};
     if (const auto partition = read.integer("partition")) {
         call.query["partition"] = std::to_string(*partition);
     }
-    const auto answer = call_all_pages(choice, call, {"partitions"});
-    const auto topic = api::read<api::TopicProducers>(answer);
-    if (!topic) {
-        return report_error(terminal, topic.error());
-    }
+    TRY(const auto answer, call_all_pages(choice, call, {"partitions"}));
+    TRY(const auto topic, api::read<api::TopicProducers>(answer));
     terminal.write(read.output() == OutputFormat::table
-                       ? producers_page(*topic, terminal)
-                       : structured_text(pick_members(*answer, {"topic", "partitions", "warnings"}),
+                       ? producers_page(topic, terminal)
+                       : structured_text(pick_members(answer, {"topic", "partitions", "warnings"}),
                                          read.output()));
-    print_each_warning(terminal, text_array(topic->warnings));
-    return topic->warnings.empty() ? kExitDone : kExitUnreachable;
+    print_each_warning(terminal, text_array(topic.warnings));
+    return topic.warnings.empty() ? kExitDone : kExitUnreachable;
 }
 
 }  // namespace

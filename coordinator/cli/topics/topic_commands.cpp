@@ -9,10 +9,8 @@
 #include "coordinator/admin/topics/refusals.hpp"
 #include "coordinator/admin/topics/topic_json.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/operations/run_change.hpp"
 #include "coordinator/cli/output/answer.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/preview_page.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
@@ -171,7 +169,7 @@ OptionSpec allow_internal(std::string_view help) {
 CommandSpec topic_create_spec() {
     return {
         .path = "topic create",
-        .run = reporting<run_topic_create>,
+        .run = run_topic_create,
         .summary = "Create a topic",
         .text = "The broker defaults apply to everything that you do not specify.",
         .arguments = {{.value = value(ValueKind::topic, "NAME"), .help = "Name of the topic"}},
@@ -222,7 +220,7 @@ std::vector<OptionSpec> trouble_options(std::vector<OptionSpec> more) {
 
 CommandSpec topic_list_spec() {
     return {.path = "topic list",
-            .run = reporting<run_topic_list>,
+            .run = run_topic_list,
             .summary = "List topics",
             .text =
                 "The table has one row for each topic, and internal topics are marked. With a "
@@ -238,7 +236,7 @@ CommandSpec topic_list_spec() {
 
 CommandSpec topic_describe_spec() {
     return {.path = "topic describe",
-            .run = reporting<run_topic_describe>,
+            .run = run_topic_describe,
             .summary = "Show a topic's partitions, replicas and settings",
             .text =
                 "Partitions that have no leader or have out-of-sync replicas are marked. Each "
@@ -258,7 +256,7 @@ CommandSpec topic_describe_spec() {
 CommandSpec topic_delete_spec() {
     return {
         .path = "topic delete",
-        .run = reporting<run_topic_delete>,
+        .run = run_topic_delete,
         .summary = "Delete a topic and its records",
         .text =
             "The command shows the topic's size and its groups, and asks you to confirm by typing "
@@ -281,7 +279,7 @@ CommandSpec topic_delete_spec() {
 CommandSpec topic_alter_spec() {
     return {
         .path = "topic alter",
-        .run = reporting<run_topic_alter>,
+        .run = run_topic_alter,
         .summary = "Change a topic's settings or add partitions",
         .text =
             "The command shows the changes and applies them. If records may be lost, for example "

@@ -5,7 +5,7 @@
 #include <limits>
 
 #include "coordinator/admin/topics/refusals.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
+#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/operations/run_change.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
@@ -50,7 +50,7 @@ Result<int> run_topic_truncate(const Reader& read, const ClusterChoice& choice,
 CommandSpec topic_truncate_spec() {
     return {
         .path = "topic truncate",
-        .run = reporting<run_topic_truncate>,
+        .run = run_topic_truncate,
         .summary = "Delete all records, or those before a time or offset",
         .text =
             "The command shows how many records it deletes and which groups have not read them, "

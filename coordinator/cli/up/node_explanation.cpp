@@ -4,7 +4,6 @@
 
 #include "common/base/display_width.hpp"
 #include "common/base/text.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/progress.hpp"
 

@@ -6,7 +6,6 @@
 
 #include "common/base/display_width.hpp"
 #include "coordinator/cli/operations/run_change.hpp"
-#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/host/client/document_file.hpp"
 #include "coordinator/plan/changes/change_gate.hpp"

@@ -8,6 +8,7 @@
 
 #include "coordinator/cli/frame/args.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/output/errors.hpp"
 
 namespace ballast::cli {
 
@@ -20,7 +21,9 @@ inline int run_line(const std::vector<std::string>& words, Terminal& terminal) {
         return -1;
     }
     const auto& arguments = invocation->arguments;
-    return arguments.command->run(Reader(arguments), {invocation->name, invocation->dir}, terminal);
+    const auto code =
+        arguments.command->run(Reader(arguments), {invocation->name, invocation->dir}, terminal);
+    return code ? *code : report_refused(code.error(), terminal);
 }
 
 }  // namespace ballast::cli
