@@ -3,12 +3,27 @@
 
 #include <utility>
 
+#include "common/http/envelope.hpp"
 #include "coordinator/api/routes.hpp"
 #include "coordinator/contract/messages.hpp"
 
 namespace ballast::coordinator {
 
 using RowHandler = boost::asio::awaitable<http::Response> (*)(ApiParts&, http::Request);
+
+// What a handler returns that uses CO_TRY.
+using RowAnswer = boost::asio::awaitable<Result<http::Response>>;
+
+inline boost::asio::awaitable<http::Response> response_of(RowAnswer pending) {
+    auto answer = co_await std::move(pending);
+    co_return answer ? *std::move(answer) : http::error_response(answer.error());
+}
+
+// The RowHandler that calls `handler`, and answers with its error.
+template <RowAnswer (*handler)(ApiParts&, http::Request)>
+boost::asio::awaitable<http::Response> answering(ApiParts& parts, http::Request request) {
+    return response_of(handler(parts, std::move(request)));
+}
 
 template <class Message>
 http::Response message_response(const Message& message, int status = 200) {

@@ -8,7 +8,6 @@
 #include "common/base/json.hpp"
 #include "common/base/json_array.hpp"
 #include "common/base/json_null.hpp"
-#include "common/base/json_range.hpp"
 #include "common/base/units.hpp"
 #include "common/http/envelope.hpp"
 #include "coordinator/api/api_row.hpp"
@@ -24,26 +23,12 @@ namespace {
 using MeasurementAnswer = boost::asio::awaitable<http::Response>;
 
 Result<ClientMeasurement> requested_measurement(const std::string& text) {
-    constexpr int kShortest = 15;
-    constexpr int kLongest = 300;
-    TRY(const auto body, parse_json(text));
-    if (!body.isObject()) {
-        return fail(ErrorKind::invalid, "the request must be a JSON object");
-    }
-    const JsonView view(body);
-    TRY_VOID(view.only({"by", "seconds"}));
-    TRY_VOID(refuse_nulls(body));
-    TRY(const auto by, view.string_or("by", "user"));
-    if (by != "user" && by != "client-id") {
-        return fail(ErrorKind::invalid, "/by: must be user or client-id");
-    }
-    const auto seconds = integer_within(body.get("seconds", 30), kShortest, kLongest);
-    if (!seconds) {
-        return fail(ErrorKind::invalid,
-                    fmt::format("/seconds: must be an integer from {} to {}", kShortest, kLongest));
-    }
-    return ClientMeasurement{.by = by == "user" ? ClientsBy::user : ClientsBy::client_id,
-                             .duration = std::chrono::seconds{*seconds}};
+    TRY(const auto root, parse_json(text));
+    TRY(const auto body, api::read_request<api::ClientMeasurementRequest>(root));
+    TRY_VOID(refuse_nulls(root));
+    return ClientMeasurement{
+        .by = *body.by == "client-id" ? ClientsBy::client_id : ClientsBy::user,
+        .duration = std::chrono::seconds{body.seconds.optional().value_or(30)}};
 }
 
 Result<void> check_may_measure(const ClusterView& view, const Usage& usage, ClientsBy by) {
@@ -95,23 +80,18 @@ Json::Value measurement_value(const ClientMeasurement& measurement) {
     return out;
 }
 
-MeasurementAnswer start_measurement(ApiParts& parts, http::Request request) {
-    auto wanted = requested_measurement(request.body);
-    if (!wanted) {
-        co_return http::error_response(wanted.error());
-    }
+RowAnswer start_measurement(ApiParts& parts, http::Request request) {
+    CO_TRY(auto wanted, requested_measurement(request.body));
     const auto view = parts.view();
     if (auto refusal = refuse_measuring(view.get())) {
         co_return *std::move(refusal);
     }
-    wanted->caller = request.peer.name.empty() ? request.peer.address : request.peer.name;
-    if (const auto allowed = check_may_measure(*view, parts.usage, wanted->by); !allowed) {
-        co_return http::error_response(allowed.error());
-    }
-    wanted->id = std::chrono::floor<std::chrono::milliseconds>(parts.clock.wall())
-                     .time_since_epoch()
-                     .count();
-    co_return http::json_response(measurement_value(parts.usage.clients.emplace(*wanted)), 202);
+    wanted.caller = request.peer.name.empty() ? request.peer.address : request.peer.name;
+    CO_TRY_VOID(check_may_measure(*view, parts.usage, wanted.by));
+    wanted.id = std::chrono::floor<std::chrono::milliseconds>(parts.clock.wall())
+                    .time_since_epoch()
+                    .count();
+    co_return http::json_response(measurement_value(parts.usage.clients.emplace(wanted)), 202);
 }
 
 MeasurementAnswer get_measurement(ApiParts& parts, http::Request /*request*/) {
@@ -144,10 +124,11 @@ std::optional<http::Response> refuse_measuring(const ClusterView* view) {
 }
 
 std::vector<ApiOperation> make_client_load_rows(ApiParts& parts) {
-    auto start = api_row(parts, "POST", "/v1/usage/clients", start_measurement, "measureClients",
-                         "Starts to measure the load of each user or client ID, with a temporary "
-                         "quota that limits nobody",
-                         "ClientMeasurement");
+    auto start =
+        api_row(parts, "POST", "/v1/usage/clients", answering<start_measurement>, "measureClients",
+                "Starts to measure the load of each user or client ID, with a temporary "
+                "quota that limits nobody",
+                "ClientMeasurement");
     start.body = "ClientMeasurementRequest";
     start.status = 202;
     start.needs_view = true;

@@ -12,7 +12,6 @@
 #include "common/document/members.hpp"
 #include "common/document/protocol_version.hpp"
 #include "common/document/secrets.hpp"
-#include "common/http/envelope.hpp"
 #include "coordinator/admin/declared/declared_state.hpp"
 #include "coordinator/agents/setting_rules.hpp"
 #include "coordinator/api/answers.hpp"
@@ -57,35 +56,27 @@ net::awaitable<api::Maybe<std::int64_t>> current_revision(ApiParts& parts) {
                                                : std::nullopt;
 }
 
-net::awaitable<Response> get_document(ApiParts& parts, Request request) {
-    const auto present = co_await parts.document();
-    if (!present) {
-        co_return http::error_response(present.error());
-    }
-    api::ClusterDocument answer{.revision = document::revision(*present),
-                                .text = document::to_yaml(*present)};
-    if (const auto may = check_may_read(parts.access, request, answer.text); !may) {
-        co_return http::error_response(may.error());
-    }
+RowAnswer get_document(ApiParts& parts, Request request) {
+    CO_TRY(const auto present, co_await parts.document());
+    api::ClusterDocument answer{.revision = document::revision(present),
+                                .text = document::to_yaml(present)};
+    CO_TRY_VOID(check_may_read(parts.access, request, answer.text));
     answer.number = co_await current_revision(parts);
     co_return message_response(answer);
 }
 
 template <bool IsFile>
-net::awaitable<Response> post_diff(ApiParts& parts, Request request) {
-    const auto body = read_file_body<api::DiffRequest>(request);
-    if (!body) {
-        co_return http::error_response(body.error());
-    }
+RowAnswer post_diff(ApiParts& parts, Request request) {
+    CO_TRY(const auto body, read_file_body<api::DiffRequest>(request));
     Gated<FileParts> file =
         FileParts{.request = asked_by(request.peer, {.kind = OperationKind::apply})};
-    file->request.work.document = {.text = body->document,
-                                   .against = static_cast<int>(*body->against)};
-    file->request.accepts_scale = *body->accept_scale;
+    file->request.work.document = {.text = body.document,
+                                   .against = static_cast<int>(*body.against)};
+    file->request.accepts_scale = *body.accept_scale;
     if (IsFile) {
-        file = co_await split_file(parts, file->request, *body->against_declarations);
+        file = co_await split_file(parts, file->request, *body.against_declarations);
     }
-    co_return file ? co_await diff_response(parts, *std::move(file), Asker::person, *body->validate)
+    co_return file ? co_await diff_response(parts, *std::move(file), Asker::person, *body.validate)
                    : refusal_response(file.error());
 }
 
@@ -230,13 +221,13 @@ net::awaitable<Response> diff_response(ApiParts& parts, FileParts file, Asker as
 }
 
 std::vector<ApiOperation> make_document_rows(ApiParts& parts) {
-    auto diff = document_row(parts, "POST", "/v1/diff", post_diff<false>, "diff",
+    auto diff = document_row(parts, "POST", "/v1/diff", answering<post_diff<false>>, "diff",
                              "Compares a cluster configuration with the current one and lists the "
                              "changes and the nodes that would restart",
                              "Diff");
     diff.route.body_limit = JsonLimits{}.bytes;
     auto plan =
-        document_row(parts, "POST", "/v1/plan/apply", post_diff<true>, "planApply",
+        document_row(parts, "POST", "/v1/plan/apply", answering<post_diff<true>>, "planApply",
                      "Shows what a whole cluster.yaml would change: its settings, the number of "
                      "nodes and its declarations",
                      "Diff");
@@ -256,9 +247,10 @@ std::vector<ApiOperation> make_document_rows(ApiParts& parts) {
         document_row(parts, "POST", "/v1/plan/drift/reset", post_reset_plan, "planDriftReset",
                      "Shows what the removal of dynamic broker settings would do", "PreviewAnswer");
     reset.body = "ResetDynamicRequest";
-    return {document_row(parts, "GET", "/v1/document", get_document, "getClusterDocument",
-                         "Returns the current cluster configuration", "ClusterDocument"),
-            std::move(diff), std::move(plan), std::move(apply), std::move(reset)};
+    return {
+        document_row(parts, "GET", "/v1/document", answering<get_document>, "getClusterDocument",
+                     "Returns the current cluster configuration", "ClusterDocument"),
+        std::move(diff), std::move(plan), std::move(apply), std::move(reset)};
 }
 
 }  // namespace ballast::coordinator

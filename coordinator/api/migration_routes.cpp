@@ -4,65 +4,53 @@
 
 #include <algorithm>
 
-#include "common/http/envelope.hpp"
 #include "coordinator/api/api_row.hpp"
+#include "coordinator/api/json_parts.hpp"
 #include "coordinator/operations/restarts/next_document.hpp"
 #include "coordinator/reconcile/gate/migration_gate.hpp"
 
 namespace ballast::coordinator {
 namespace {
 
-namespace net = boost::asio;
-
-Json::Value migration_plan_value(const document::Document& present, const ClusterView& view,
-                                 MigrationGoal goal) {
+api::MigrationPlan migration_message(const document::Document& present, const ClusterView& view,
+                                     MigrationGoal goal) {
     const auto plan = plan_migration(present, view, goal);
-    Json::Value out;
-    out["steps"] = Json::Value(Json::arrayValue);
-    out["refused"] = Json::Value(Json::arrayValue);
+    api::MigrationPlan out{.unknown = !plan.refused.empty() &&
+                                      std::ranges::all_of(plan.refused, &Blocker::unknown)};
     for (const auto* const phase : plan.phases) {
-        out["steps"].append(std::string(phase->what));
+        out.steps.emplace_back(phase->what);
     }
     for (const auto& blocker : plan.refused) {
-        out["refused"].append(blocker.code + ": " + blocker.message);
+        out.refused.push_back(blocker.code + ": " + blocker.message);
     }
-    out["unknown"] = !plan.refused.empty() && std::ranges::all_of(plan.refused, &Blocker::unknown);
     if (plan.phases.empty() && plan.refused.empty()) {
-        out["nothing_to_do"] = why_no_phase_is_left(present, goal);
+        out.nothing_to_do = why_no_phase_is_left(present, goal);
     }
     return out;
 }
 
-net::awaitable<http::Response> get_migration(ApiParts& parts, http::Request /*request*/) {
-    const auto present = co_await parts.document();
-    if (!present) {
-        co_return http::error_response(present.error());
-    }
+RowAnswer get_migration(ApiParts& parts, http::Request /*request*/) {
+    CO_TRY(const auto present, co_await parts.document());
     const auto view = parts.view();
-    Json::Value out;
-    out["phase"] = present->controllers.migration;
-    for (const auto goal : kMigrationGoals) {
-        out[std::string(goal)] = migration_plan_value(*present, view ? *view : ClusterView{},
-                                                      *parse_migration_goal(goal));
-    }
-    co_return http::json_response(out);
+    const auto plan = [&](MigrationGoal goal) {
+        return migration_message(present, view ? *view : ClusterView{}, goal);
+    };
+    co_return message_response(api::Migration{.phase = present.controllers.migration,
+                                              .kraft = plan(MigrationGoal::kraft),
+                                              .revert = plan(MigrationGoal::revert),
+                                              .finalize = plan(MigrationGoal::finalize)});
 }
 
-net::awaitable<http::Response> get_comparison(ApiParts& parts, http::Request /*request*/) {
-    const auto compared = co_await compare_migrated_metadata(parts);
-    if (!compared) {
-        co_return http::error_response(compared.error());
-    }
-    Json::Value out;
-    out["differences"] = Json::UInt64{compared->differences};
-    out["summary"] = compared->summary;
-    co_return http::json_response(out);
+RowAnswer get_comparison(ApiParts& parts, http::Request /*request*/) {
+    CO_TRY(const auto compared, co_await compare_migrated_metadata(parts));
+    co_return message_response(
+        api::MetadataComparison{as_count(compared.differences), compared.summary});
 }
 
 }  // namespace
 
 ApiOperation make_migration_row(ApiParts& parts) {
-    return document_row(parts, "GET", "/v1/migration", get_migration, "getMigration",
+    return document_row(parts, "GET", "/v1/migration", answering<get_migration>, "getMigration",
                         "Returns the phase of the migration from ZooKeeper to KRaft, and the "
                         "remaining steps and blockers for each goal",
                         "Migration");
@@ -70,7 +58,8 @@ ApiOperation make_migration_row(ApiParts& parts) {
 
 ApiOperation make_comparison_row(ApiParts& parts) {
     auto row = document_row(
-        parts, "GET", "/v1/migration/comparison", get_comparison, "compareMigratedMetadata",
+        parts, "GET", "/v1/migration/comparison", answering<get_comparison>,
+        "compareMigratedMetadata",
         "Compares the topics, quotas, ACLs and SCRAM users with those from before the migration",
         "MetadataComparison");
     row.refusals = {404, 409, 502};

@@ -57,14 +57,12 @@ net::awaitable<Response> begin_and_answer(ApiParts& parts, OperationRequest want
     co_return message_response(out, 201);
 }
 
-net::awaitable<Response> begin(ApiParts& parts, Request request) {
+RowAnswer begin(ApiParts& parts, Request request) {
     auto wanted = parse_operation_request(request.body);
     if (!wanted) {
         co_return wanted.error();
     }
-    if (const auto taken = take_caller(request, *wanted); !taken) {
-        co_return http::error_response(taken.error());
-    }
+    CO_TRY_VOID(take_caller(request, *wanted));
     co_return co_await begin_and_answer(parts, *std::move(wanted), Asker::person,
                                         std::move(request.body));
 }
@@ -114,29 +112,23 @@ net::awaitable<Response> show(ApiParts& parts, Request request) {
                                    : message_response(answer(parts, *operation));
 }
 
-net::awaitable<Response> show_inventory(ApiParts& parts, Request request) {
+RowAnswer show_inventory(ApiParts& parts, Request request) {
     const auto& id = request.parameters["id"];
     if (id != kBeforeMigration && parts.operations.book().find(id) == nullptr) {
         co_return http::error_response(no_such(id));
     }
-    auto text = co_await parts.inventory(id);
-    if (!text) {
-        co_return http::error_response(text.error());
-    }
-    co_return Response{.status = 200, .body = *std::move(text)};
+    CO_TRY(auto text, co_await parts.inventory(id));
+    co_return Response{.status = 200, .body = std::move(text)};
 }
 
-net::awaitable<Response> roll_back(ApiParts& parts, Request request) {
+RowAnswer roll_back(ApiParts& parts, Request request) {
     auto wanted = parse_rollback_request(request.body);
     if (!wanted) {
         co_return wanted.error();
     }
     const auto& id = request.parameters["id"];
-    const auto text = co_await configuration_before(parts, id);
-    if (!text) {
-        co_return http::error_response(text.error());
-    }
-    wanted->work.document.text = *text;
+    CO_TRY(const auto text, co_await configuration_before(parts, id));
+    wanted->work.document.text = text;
     wanted->reason = "rollback of " + id + (wanted->reason.empty() ? "" : ": " + wanted->reason);
     wanted->by = request.peer.name;
     wanted->is_session = request.peer.is_session;
@@ -151,11 +143,8 @@ net::awaitable<Response> steer(ApiParts& parts, Request request) {
                       : http::error_response(steered.error());
 }
 
-net::awaitable<Response> resume(ApiParts& parts, Request request) {
-    if (const auto checked = co_await check_upgrade_again(parts, request.parameters["id"]);
-        !checked) {
-        co_return http::error_response(checked.error());
-    }
+RowAnswer resume(ApiParts& parts, Request request) {
+    CO_TRY_VOID(co_await check_upgrade_again(parts, request.parameters["id"]));
     co_return co_await steer<OperationEvent::resume>(parts, std::move(request));
 }
 
@@ -202,7 +191,7 @@ ApiOperation row(ApiParts& parts, const char* method, const char* pattern, RowHa
 }
 
 ApiOperation begin_row(ApiParts& parts) {
-    auto operation = row(parts, "POST", "/v1/operations", begin, "beginOperation",
+    auto operation = row(parts, "POST", "/v1/operations", answering<begin>, "beginOperation",
                          "Starts an operation, such as a rolling restart, a configuration change, "
                          "a rebalance, scaling, a migration or a CA rotation",
                          "Operation");
@@ -251,18 +240,18 @@ ApiOperation journal_row(ApiParts& parts) {
 }
 
 ApiOperation inventory_row(ApiParts& parts) {
-    auto operation =
-        row(parts, "GET", "/v1/operations/{id}/inventory", show_inventory, "getInventory",
-            "Returns the topics, dynamic broker configuration, quotas and ACLs as they were before "
-            "the operation",
-            "Inventory");
+    auto operation = row(
+        parts, "GET", "/v1/operations/{id}/inventory", answering<show_inventory>, "getInventory",
+        "Returns the topics, dynamic broker configuration, quotas and ACLs as they were before "
+        "the operation",
+        "Inventory");
     operation.route.least = http::Role::operator_;
     return operation;
 }
 
 ApiOperation rollback_row(ApiParts& parts) {
     auto operation = row(
-        parts, "POST", "/v1/operations/{id}/rollback", roll_back, "rollBackOperation",
+        parts, "POST", "/v1/operations/{id}/rollback", answering<roll_back>, "rollBackOperation",
         "Starts an operation that restores the cluster configuration from before this operation",
         "Operation");
     operation.body = "RollbackRequest";
@@ -290,7 +279,7 @@ std::vector<ApiOperation> make_operation_rows(ApiParts& parts) {
         row(parts, "POST", "/v1/operations/{id}/pause", steer<OperationEvent::pause>,
             "pauseOperation", "Pauses an operation after the work in progress has finished",
             "Operation"),
-        row(parts, "POST", "/v1/operations/{id}/resume", resume, "resumeOperation",
+        row(parts, "POST", "/v1/operations/{id}/resume", answering<resume>, "resumeOperation",
             "Resumes a paused or halted operation", "Operation"),
         row(parts, "POST", "/v1/operations/{id}/cancel", steer<OperationEvent::cancel>,
             "cancelOperation",
@@ -333,10 +322,7 @@ net::awaitable<Result<std::string>> configuration_before(ApiParts& parts, std::s
                        "NOTHING_TO_DO");
     }
     const auto state = operation->state;
-    const auto present = co_await parts.document();
-    if (!present) {
-        co_return std::unexpected(present.error());
-    }
+    CO_TRY(const auto present, co_await parts.document());
     if (!is_over(state)) {
         co_return fail(
             ErrorKind::refused,
@@ -344,8 +330,8 @@ net::awaitable<Result<std::string>> configuration_before(ApiParts& parts, std::s
             "OPERATION_ACTIVE");
     }
     // One that was cancelled on its way may have come to a document in between, or to none.
-    const auto text = document::to_yaml(*present);
-    if (document::revision(*present) != change.revision && text != change.reached &&
+    const auto text = document::to_yaml(present);
+    if (document::revision(present) != change.revision && text != change.reached &&
         (state != OperationState::cancelled || text != change.before)) {
         co_return fail(
             ErrorKind::refused,

@@ -30,7 +30,6 @@ namespace {
 
 namespace net = boost::asio;
 using http::Request;
-using http::Response;
 
 std::unexpected<Error> bad_option(std::string message) {
     return fail(ErrorKind::invalid, std::move(message));
@@ -101,17 +100,14 @@ api::BrokerLoad load_message(const BrokerLoad& load, bool knows_traffic) {
                 knows_traffic ? api::Maybe(static_cast<std::int64_t>(load.traffic)) : std::nullopt};
 }
 
-net::awaitable<Response> post_plan(ApiParts& parts, Request request) {
-    const auto root = parse_json(request.body, {.bytes = kLargestRebalance});
-    if (!root) {
-        co_return http::error_response(root.error());
-    }
-    const auto options = read_rebalance_options(*root);
+RowAnswer post_plan(ApiParts& parts, Request request) {
+    CO_TRY(const auto root, parse_json(request.body, {.bytes = kLargestRebalance}));
+    const auto options = read_rebalance_options(root);
     if (!options) {
         co_return http::error_response(422, "INVALID", options.error().message);
     }
-    if (const auto limit = read_move_limit((*root)["throttle"]);
-        !limit && (*root)["throttle"].isNumeric()) {
+    if (const auto limit = read_move_limit(root["throttle"]);
+        !limit && root["throttle"].isNumeric()) {
         co_return http::error_response(422, "INVALID", limit.error().message);
     }
     const auto plan = co_await plan_rebalance_now(parts, *options);
@@ -199,7 +195,7 @@ Result<RebalanceOptions> read_rebalance_options(const Json::Value& root) {
 }
 
 ApiOperation make_rebalance_plan_row(ApiParts& parts) {
-    auto row = api_row(parts, "POST", "/v1/plan/rebalance", post_plan, "planRebalance",
+    auto row = api_row(parts, "POST", "/v1/plan/rebalance", answering<post_plan>, "planRebalance",
                        "Plans a rebalance without starting it, and returns the reassignments in "
                        "the format of kafka-reassign-partitions",
                        "RebalancePlan");

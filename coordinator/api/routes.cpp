@@ -144,34 +144,26 @@ net::awaitable<Response> post_departure(ApiParts& parts, Request request) {
         *view, moment, parts.departures.ask(*view, request.peer.name, moment.steady)));
 }
 
-net::awaitable<Response> get_rack(ApiParts& parts, Request request) {
+RowAnswer get_rack(ApiParts& parts, Request request) {
     if (auto refused = refuse_stranger(parts.view().get(), request.peer)) {
         co_return *std::move(refused);
     }
-    const auto rack = co_await parts.rack_of(request.peer.name);
-    if (!rack) {
-        co_return http::error_response(rack.error());
-    }
-    Json::Value out;
-    out["rack"] = *rack;
-    co_return http::json_response(out);
+    CO_TRY(const auto rack, co_await parts.rack_of(request.peer.name));
+    co_return message_response(api::Rack{rack});
 }
 
-net::awaitable<Response> get_birth(ApiParts& parts, Request request) {
+RowAnswer get_birth(ApiParts& parts, Request request) {
     const auto view = parts.view();
     if (auto refused = refuse_stranger(view.get(), request.peer)) {
         co_return *std::move(refused);
     }
-    auto birth = judge_birth(*view, find_node(*view, request.peer.name)->role);
+    CO_TRY(bool birth, judge_birth(*view, find_node(*view, request.peer.name)->role));
     // Even if every broker has lost its disk, their quorum lives on in the dedicated controllers.
-    if (birth.value_or(false) && parts.document) {
-        const auto present = co_await parts.document();
-        birth = present ? Result<bool>(!is_splitting(*present)) : std::unexpected(present.error());
+    if (birth && parts.document) {
+        CO_TRY(const auto present, co_await parts.document());
+        birth = !is_splitting(present);
     }
-    if (!birth) {
-        co_return http::error_response(birth.error());
-    }
-    co_return message_response(api::Birth{*birth});
+    co_return message_response(api::Birth{birth});
 }
 
 net::awaitable<Response> post_roll_plan(ApiParts& parts, Request request) {
@@ -196,10 +188,10 @@ net::awaitable<Response> post_roll_plan(ApiParts& parts, Request request) {
 }
 
 net::awaitable<Response> post_login_link(ApiParts& parts, Request request) {
-    Json::Value out;
-    out["path"] = "/login?once=" + parts.access.make_link(request);
-    out["expires_in_seconds"] = Json::Int64{std::chrono::seconds(Sessions::kLinkLife).count()};
-    co_return http::json_response(out, 201);
+    co_return message_response(
+        api::LoginLink{.path = "/login?once=" + parts.access.make_link(request),
+                       .expires_in_seconds = Sessions::kLinkLife / std::chrono::seconds{1}},
+        201);
 }
 
 net::awaitable<Response> get_metrics(ApiParts& parts, Request /*request*/) {
@@ -310,7 +302,7 @@ ApiOperation departures(ApiParts& parts) {
 
 ApiOperation rack(ApiParts& parts) {
     auto operation =
-        get("/v1/rack", bind(parts, get_rack), "getRack",
+        get("/v1/rack", bind(parts, answering<get_rack>), "getRack",
             "Returns the rack of the Kubernetes node on which the calling broker runs", "Rack");
     operation.route.least = http::Role::node;
     operation.needs_view = true;
@@ -319,7 +311,7 @@ ApiOperation rack(ApiParts& parts) {
 }
 
 ApiOperation birth(ApiParts& parts) {
-    auto operation = get("/v1/birth", bind(parts, get_birth), "getBirth",
+    auto operation = get("/v1/birth", bind(parts, answering<get_birth>), "getBirth",
                          "Tells a calling ZooKeeper server without data whether it should "
                          "bootstrap a new ensemble with the other servers",
                          "Birth");

@@ -4,31 +4,22 @@
 
 #include "common/document/owned_keys.hpp"
 #include "common/document/secrets.hpp"
-#include "common/http/envelope.hpp"
 #include "coordinator/api/api_row.hpp"
 #include "coordinator/plan/changes/document_change.hpp"
 
 namespace ballast::coordinator {
 namespace {
 
-namespace net = boost::asio;
 using http::Request;
-using http::Response;
 
-net::awaitable<Response> get_drift(ApiParts& parts, Request /*request*/) {
-    const auto present = co_await parts.document();
-    if (!present) {
-        co_return http::error_response(present.error());
-    }
-    auto found = Result<std::vector<SettingDrift>>{};
+RowAnswer get_drift(ApiParts& parts, Request /*request*/) {
+    CO_TRY(const auto present, co_await parts.document());
+    std::vector<SettingDrift> found;
     if (parts.drift) {
-        found = co_await parts.drift(changed_settings({}, *present));
-    }
-    if (!found) {
-        co_return http::error_response(found.error());
+        CO_TRY(found, co_await parts.drift(changed_settings({}, present)));
     }
     api::Drift out;
-    for (const auto& drift : *found) {
+    for (const auto& drift : found) {
         out.settings.push_back(
             {.node = drift.node,
              .name = drift.name,
@@ -51,24 +42,22 @@ const char* change_by(SettingClass result) {
     return "refused";
 }
 
-net::awaitable<Response> get_setting(ApiParts& parts, Request request) {
+RowAnswer get_setting(ApiParts& parts, Request request) {
     const auto& node = request.parameters["name"];
     const auto& name = request.parameters["setting"];
-    const auto found = parts.setting ? co_await parts.setting(node, name)
-                                     : fail(ErrorKind::unreachable, "no broker is available");
-    if (!found) {
-        co_return http::error_response(found.error());
-    }
-    const bool is_secret = found->is_secret || document::is_secret(name);
+    CO_TRY(const auto found, parts.setting
+                                 ? co_await parts.setting(node, name)
+                                 : fail(ErrorKind::unreachable, "no broker is available"));
+    const bool is_secret = found.is_secret || document::is_secret(name);
     api::Setting out{.node = node,
                      .name = name,
                      .is_secret = is_secret,
-                     .source = found->source,
-                     .changes = change_by(found->verdict.result),
-                     .why = document::without_secret(found->verdict.why),
-                     .explanation = found->explanation};
-    if (found->value && !is_secret) {
-        out.value = document::shown_value(name, *found->value);
+                     .source = found.source,
+                     .changes = change_by(found.verdict.result),
+                     .why = document::without_secret(found.verdict.why),
+                     .explanation = found.explanation};
+    if (found.value && !is_secret) {
+        out.value = document::shown_value(name, *found.value);
     }
     const auto view = parts.view();
     if (const auto owned = document::find_owned_key(ballast::Role::kafka, name);
@@ -89,12 +78,12 @@ net::awaitable<Response> get_setting(ApiParts& parts, Request request) {
 }  // namespace
 
 std::vector<ApiOperation> make_setting_rows(ApiParts& parts) {
-    auto drift = document_row(parts, "GET", "/v1/drift", get_drift, "getDrift",
+    auto drift = document_row(parts, "GET", "/v1/drift", answering<get_drift>, "getDrift",
                               "Lists dynamic broker configuration that was set outside Ballast and "
                               "differs from the cluster configuration",
                               "Drift");
     auto setting = document_row(
-        parts, "GET", "/v1/nodes/{name}/settings/{setting}", get_setting, "getSetting",
+        parts, "GET", "/v1/nodes/{name}/settings/{setting}", answering<get_setting>, "getSetting",
         "Returns the effective value of a setting on a running broker, and its source", "Setting");
     drift.refusals = setting.refusals = {409, 502, 503, 504};
     return {std::move(drift), std::move(setting)};

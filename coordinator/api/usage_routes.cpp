@@ -5,6 +5,8 @@
 #include <prometheus/text_serializer.h>
 #include <algorithm>
 #include <span>
+
+#include "common/base/collect.hpp"
 #include "common/base/json.hpp"
 #include "common/base/json_array.hpp"
 #include "common/base/text.hpp"
@@ -80,30 +82,31 @@ std::int64_t unix_seconds(WallTime time) {
     return std::chrono::floor<std::chrono::seconds>(time).time_since_epoch().count();
 }
 
-Json::Value group_lag_value(const GroupLag& group, Moment now) {
-    Json::Value out;
-    out["name"] = group.name;
-    out["state"] = group.state;
-    out["members"] = count_value(group.members);
-    out["lag"] = or_null(group.records);
-    out["lag_seconds"] =
-        group.records || group.age.count() > 0 ? Json::Value(group.age.count()) : Json::Value();
-    out["stalled_seconds"] = group.stalled.count();
-    out["uncommitted_partitions"] = group.uncommitted_partitions;
-    out["trend"] = json_array(group.trend, [&](const auto& point) {
-        return json_object(
-            {{"at", unix_seconds(now.wall - (now.steady - point.at))}, {"lag", point.records}});
-    });
-    return out;
-}
-
 Lag lag_in_topic(const GroupLag& group, const std::string& topic) {
     const auto place =
         static_cast<std::size_t>(std::ranges::find(group.topics, topic) - group.topics.begin());
     return place < group.topic_lags.size() ? group.topic_lags[place] : Lag{};
 }
 
-UsageAnswer get_group_usage(ApiParts& parts, http::Request request) {
+api::GroupUsage group_usage(const GroupLag& group, const std::string& topic, Moment now) {
+    const auto in_topic = lag_in_topic(group, topic);
+    return {
+        .name = group.name,
+        .state = group.state,
+        .members = as_count(group.members),
+        .lag = group.records,
+        .topic_lag = in_topic.records,
+        .topic_lag_is_partial = in_topic.more,
+        .lag_seconds =
+            group.records || group.age.count() > 0 ? api::Maybe(group.age.count()) : std::nullopt,
+        .stalled_seconds = group.stalled.count(),
+        .uncommitted_partitions = group.uncommitted_partitions,
+        .trend = to_vector(group.trend, [&](const auto& point) {
+            return api::LagPoint{unix_seconds(now.wall - (now.steady - point.at)), point.records};
+        })};
+}
+
+RowAnswer get_group_usage(ApiParts& parts, http::Request request) {
     const auto& reading = parts.usage.lag;
     const auto topic = text_of(request, "topic");
     std::vector<const GroupLag*> rows;
@@ -121,18 +124,12 @@ UsageAnswer get_group_usage(ApiParts& parts, http::Request request) {
          }},
         {"members", [](const GroupLag& row) { return static_cast<double>(row.members); }}};
     const Moment now{parts.clock.steady(), parts.clock.wall()};
-    auto page = page_of(std::move(rows), request, keys, [&](const GroupLag& row) {
-        auto out = group_lag_value(row, now);
-        out["topic_lag"] = or_null(lag_in_topic(row, topic).records);
-        out["topic_lag_is_partial"] = lag_in_topic(row, topic).more;
-        return out;
-    });
-    if (!page) {
-        co_return http::error_response(page.error());
-    }
-    (*page)["age_seconds"] = or_null(seconds_since(reading.taken, now.steady));
-    (*page)["warnings"] = text_array(reading.warnings);
-    co_return http::json_response(*page);
+    CO_TRY(auto page, page_of(std::move(rows), request, keys, [&](const GroupLag& row) {
+               return api::write(group_usage(row, topic, now));
+           }));
+    page["age_seconds"] = or_null(seconds_since(reading.taken, now.steady));
+    page["warnings"] = text_array(reading.warnings);
+    co_return http::json_response(page);
 }
 
 struct UsedTopic {
@@ -216,7 +213,7 @@ UsageAnswer get_load_history(ApiParts& parts, http::Request /*request*/) {
 
 std::vector<ApiOperation> make_usage_rows(ApiParts& parts) {
     auto groups =
-        api_row(parts, "GET", "/v1/usage/groups", get_group_usage, "listGroupUsage",
+        api_row(parts, "GET", "/v1/usage/groups", answering<get_group_usage>, "listGroupUsage",
                 "Lists consumer groups with their last measured lag and its trend", "GroupUsages");
     groups.query = list_parameters(
         "`lag`, `lag_seconds`, `topic_lag` or `members`",
