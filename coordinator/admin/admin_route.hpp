@@ -41,6 +41,7 @@ struct AdminRoute {
 };
 
 // A GET is open to viewers, and every other method to operators. `answer` and `body` name schemas.
+// A route below /v1/plan/ counts as one that only reads.
 AdminRoute admin_route(const char* method, const char* pattern, AdminHandler handler,
                        const char* id, const char* summary, const char* answer,
                        const char* body = "");

@@ -168,8 +168,14 @@ net::awaitable<Result<bool>> withdraw_overrides(Conversation& kafka, BrokerSetti
     co_return are_gone;
 }
 
-std::string_view source_of(const kafka::ConfigEntry& entry) {
-    switch (entry.source) {
+}  // namespace
+
+const char* config_source_name(kafka::ConfigSource source) {
+    switch (source) {
+        case kafka::ConfigSource::topic:
+            return "topic";
+        case kafka::ConfigSource::group:
+            return "group";
         case kafka::ConfigSource::dynamic_broker:
             return "broker";
         case kafka::ConfigSource::dynamic_broker_default:
@@ -180,8 +186,6 @@ std::string_view source_of(const kafka::ConfigEntry& entry) {
             return "default";
     }
 }
-
-}  // namespace
 
 net::awaitable<Result<std::vector<SettingVerdict>>> judge_settings(AskedAgent asked,
                                                                    BrokerSettings wanted,
@@ -214,7 +218,7 @@ net::awaitable<Result<SettingInForce>> read_setting(AskedAgent asked, std::strin
     CO_TRY(auto verdicts, std::move(judged));
     co_return SettingInForce{.value = entry.value,
                              .is_secret = entry.sensitive,
-                             .source = std::string(source_of(entry)),
+                             .source = config_source_name(entry.source),
                              .verdict = std::move(verdicts.front()),
                              .explanation = entry.documentation};
 }

@@ -55,4 +55,7 @@ boost::asio::awaitable<Result<DescribedSettings>> describe_settings(AskedAgent a
 // refused (SETTING_REFUSED), timed_out.
 boost::asio::awaitable<Result<void>> set_cluster_value(AskedAgent asked, BrokerSetting setting);
 
+// The word that the API has for it.
+const char* config_source_name(kafka::ConfigSource source);
+
 }  // namespace ballast::coordinator

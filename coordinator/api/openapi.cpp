@@ -126,6 +126,7 @@ Json::Value parameter_value(const Parameter& parameter, const char* in, bool req
 const char* describe_path_parameter(std::string_view segment) {
     return segment == "{id}"        ? "The operation ID, such as `roll-1`."
            : segment == "{number}"  ? "The revision number."
+           : segment == "{topic}"   ? "The name of the topic."
            : segment == "{setting}" ? "The name of the Kafka setting."
                                     : "The name of the node.";
 }

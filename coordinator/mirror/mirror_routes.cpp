@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "common/base/collect.hpp"
 #include "common/base/display_width.hpp"
 #include "common/base/json.hpp"
 #include "common/base/plural.hpp"
@@ -12,30 +13,23 @@
 namespace ballast::mirror {
 namespace {
 
-Json::Value problems_json(const std::vector<Problem>& problems, const std::string& name) {
-    Json::Value all(Json::arrayValue);
-    for (const auto& problem : problems) {
-        auto& out = all.append(Json::Value());
-        out["code"] = problem.code;
-        out["message"] = problem.message;
-        out["next_step"] = next_step_for(problem, name);
-    }
-    return all;
+std::vector<api::MirrorProblem> problem_messages(const std::vector<Problem>& problems,
+                                                 const std::string& name) {
+    return to_vector(problems, [&](const Problem& problem) {
+        return api::MirrorProblem{problem.code, problem.message, next_step_for(problem, name)};
+    });
 }
 
-Json::Value report_json(const MirrorReport& report) {
-    Json::Value out;
-    out["name"] = report.name;
-    out["phase"] = std::string(to_string(report.phase));
-    out["summary"] = report.summary;
-    out["lag_records"] = report.is_lag_known ? report.reading.records : Json::Value();
-    out["lag_seconds"] = report.is_lag_known ? report.reading.seconds : Json::Value();
-    for (const auto& [key, time] : {std::pair{"measured", report.reading.measured},
-                                    std::pair{"translated", report.reading.translated}}) {
-        out[key] = time == 0 ? Json::Value() : time_text(time);
-    }
-    out["problems"] = problems_json(report.problems, report.name);
-    return out;
+api::Mirror mirror_message(const MirrorReport& report) {
+    const auto& reading = report.reading;
+    return {.name = report.name,
+            .phase = std::string(to_string(report.phase)),
+            .summary = report.summary,
+            .lag_records = report.is_lag_known ? api::Maybe(reading.records) : std::nullopt,
+            .lag_seconds = report.is_lag_known ? api::Maybe(reading.seconds) : std::nullopt,
+            .measured = api::if_any(reading.measured == 0 ? "" : time_text(reading.measured)),
+            .translated = api::if_any(reading.translated == 0 ? "" : time_text(reading.translated)),
+            .problems = problem_messages(report.problems, report.name)};
 }
 
 Result<std::string> mirror_name(const AdminRequest& request) {
@@ -53,21 +47,20 @@ Result<AdminAnswer> get_mirrors(const AdminCluster& cluster, const AdminRequest&
             names.push_back(*name);
         }
     }
-    AdminAnswer answer;
-    answer.body["mirrors"] = Json::arrayValue;
+    api::MirrorList answer;
     for (const auto& name : names) {
         const auto state = MirrorStore(name, MirrorStore::Scope::summary).load(target);
-        answer.body["mirrors"].append(report_json(state ? report_on(*state, target.now())
-                                                        : unreadable_report(name, state.error())));
+        answer.mirrors.push_back(mirror_message(state ? report_on(*state, target.now())
+                                                      : unreadable_report(name, state.error())));
     }
-    return answer;
+    return AdminAnswer{api::write(answer)};
 }
 
 Result<AdminAnswer> get_mirror(const AdminCluster& cluster, const AdminRequest& request) {
     TRY(const auto name, mirror_name(request));
     auto target = target_of(broker_agents(cluster));
     TRY(const auto state, MirrorStore(name, MirrorStore::Scope::summary).load(target));
-    return AdminAnswer{.body = report_json(report_on(state, target.now()))};
+    return AdminAnswer{api::write(mirror_message(report_on(state, target.now())))};
 }
 
 Result<AdminAnswer> plan_failover(const AdminCluster& cluster, const AdminRequest& request) {
@@ -76,18 +69,14 @@ Result<AdminAnswer> plan_failover(const AdminCluster& cluster, const AdminReques
     auto target = target_of(broker_agents(cluster), kSwitchPatience);
     TRY(const auto state, MirrorStore(name).load(target));
     TRY(const auto lines, failover_consequences(state, target.now()));
-    AdminAnswer answer;
-    answer.body["consequences"] = text_array(lines);
-    return answer;
+    return AdminAnswer{api::write(api::MirrorFailoverPlan{lines})};
 }
 
 Result<AdminAnswer> post_failover(const AdminCluster& cluster, const AdminRequest& request) {
-    const JsonView body(request.body);
-    TRY_VOID(body.only({"accept_loss", "overwrite_offsets"}));
+    TRY(const auto body, api::read_request<api::MirrorFailoverRequest>(request.body));
     TRY(const auto name, mirror_name(request));
-    SwitchOptions options;
-    TRY(options.accepts_loss, body.boolean_or("accept_loss", false));
-    TRY(options.overwrites_offsets, body.boolean_or("overwrite_offsets", false));
+    const SwitchOptions options{.accepts_loss = *body.accept_loss,
+                                .overwrites_offsets = *body.overwrite_offsets};
     auto target = target_of(broker_agents(cluster), kSwitchPatience);
     MirrorStore store(name);
     TRY(auto state, store.load(target));
@@ -103,13 +92,13 @@ Result<AdminAnswer> post_failover(const AdminCluster& cluster, const AdminReques
         outcome.error().is_partial = true;
         return std::unexpected(outcome.error());
     }
-    AdminAnswer answer{
-        .body = outcome_json(*outcome, name),
-        .event = fmt::format("failed over the mirror {} with {}; {}", name,
-                             counted(outcome->groups.size(), "consumer group"), lines.front())};
-    answer.body["consequences"] = text_array(lines);
-    answer.body["skipped_groups"] = text_array(outcome->skipped_groups);
-    return answer;
+    auto answer = outcome_message(*outcome, name);
+    answer.consequences = lines;
+    answer.skipped_groups = outcome->skipped_groups;
+    return AdminAnswer{
+        api::write(answer),
+        fmt::format("failed over the mirror {} with {}; {}", name,
+                    counted(outcome->groups.size(), "consumer group"), lines.front())};
 }
 
 Result<AdminAnswer> remove_mirror(const AdminCluster& cluster, const AdminRequest& request) {
@@ -124,28 +113,21 @@ Result<AdminAnswer> remove_mirror(const AdminCluster& cluster, const AdminReques
     auto target = target_of(broker_agents(cluster));
     TopicClient client(broker_agents(cluster), {});
     TRY_VOID(delete_mirror(name, target, client, {.loss = true}));
-    AdminAnswer answer{.body = {}, .event = "deleted the mirror " + name};
-    answer.body["name"] = name;
-    return answer;
+    return AdminAnswer{api::write(api::MirrorName{name}), "deleted the mirror " + name};
 }
 
 // The event describes the stored state, so that a caller cannot record what has not happened.
 Result<AdminAnswer> post_event(const AdminCluster& cluster, const AdminRequest& request) {
-    const JsonView body(request.body);
-    TRY_VOID(body.only({"action", "accepted_loss", "dry_run"}));
+    TRY(const auto body, api::read_request<api::MirrorEventRequest>(request.body));
     TRY(const auto name, mirror_name(request));
-    TRY(const auto action, body.string("action"));
-    TRY(const auto lost,
-        body.has("accepted_loss") ? body.strings("accepted_loss") : std::vector<std::string>());
-    TRY(const bool is_dry_run, body.boolean_or("dry_run", false));
-    if ((action != "create" && action != "cutover") ||
-        !std::ranges::all_of(lost, coordinator::is_name)) {
+    const auto& action = body.action;
+    const auto& lost = *body.accepted_loss;
+    if (!std::ranges::all_of(lost, coordinator::is_name)) {
         return fail(ErrorKind::invalid,
                     "/action must be create or cutover, and /accepted_loss must list topics");
     }
-    AdminAnswer answer;
-    answer.body["name"] = name;
-    if (is_dry_run) {
+    AdminAnswer answer{api::write(api::MirrorName{name})};
+    if (*body.dry_run) {
         return answer;
     }
     auto target = target_of(broker_agents(cluster), {.failures = std::chrono::seconds{10}});
@@ -170,7 +152,6 @@ std::vector<AdminRoute> make_mirror_routes() {
     auto plan =
         admin_route("POST", "/v1/plan/mirrors/{name}/failover", plan_failover, "planMirrorFailover",
                     "Says what a failover may lose and repeat", "MirrorFailoverPlan");
-    plan.api.route.only_reads = true;
     auto failover =
         admin_route("POST", "/v1/mirrors/{name}/failover", post_failover, "failOverMirror",
                     "Ends a mirror whose source is lost, and commits the stored positions",
@@ -206,13 +187,11 @@ const std::vector<AdminRoute>& mirror_routes() {
     return kRoutes;
 }
 
-Json::Value outcome_json(const SwitchOutcome& outcome, const std::string& name) {
-    Json::Value out;
-    out["groups"] = text_array(outcome.groups);
-    out["refusals"] = problems_json(outcome.refusals, name);
-    out["warnings"] = Json::arrayValue;
+api::MirrorFailover outcome_message(const SwitchOutcome& outcome, const std::string& name) {
+    api::MirrorFailover out{.groups = outcome.groups,
+                            .refusals = problem_messages(outcome.refusals, name)};
     for (const auto& [code, message] : outcome.warnings) {
-        out["warnings"].append(fmt::format("{}: {}", code, message));
+        out.warnings.push_back(fmt::format("{}: {}", code, message));
     }
     return out;
 }

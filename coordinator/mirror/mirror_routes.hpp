@@ -2,9 +2,8 @@
 // the caller has its credentials.
 #pragma once
 
-#include <json/value.h>
-
 #include "coordinator/admin/admin_route.hpp"
+#include "coordinator/contract/messages.hpp"
 #include "coordinator/mirror/switchover.hpp"
 
 namespace ballast::mirror {
@@ -13,6 +12,6 @@ namespace ballast::mirror {
 const std::vector<AdminRoute>& mirror_routes();
 
 // Returns the members that the results of both switches have.
-Json::Value outcome_json(const SwitchOutcome& outcome, const std::string& name);
+api::MirrorFailover outcome_message(const SwitchOutcome& outcome, const std::string& name);
 
 }  // namespace ballast::mirror

@@ -277,7 +277,6 @@ std::vector<AdminRoute> access_routes() {
     auto plan_removal =
         admin_route("POST", "/v1/plan/acls/remove", remove_acls<false>, "planAclRemoval",
                     "Shows what removing these ACLs would do to clients", "RemovedAcls", "Acls");
-    plan.api.route.only_reads = plan_removal.api.route.only_reads = true;
     for (auto* const row : {&create, &remove, &plan, &plan_removal}) {
         row->api.route.body_limit = kAclBodyLimit;
     }

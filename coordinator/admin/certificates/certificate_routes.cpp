@@ -3,11 +3,11 @@
 
 #include <utility>
 
-#include "common/base/json.hpp"
 #include "common/base/json_array.hpp"
 #include "coordinator/admin/admin_route.hpp"
 #include "coordinator/admin/certificates/renewed_certificates.hpp"
 #include "coordinator/admin/certificates/rotation.hpp"
+#include "coordinator/contract/messages.hpp"
 #include "coordinator/pki/certificates.hpp"
 
 namespace ballast {
@@ -23,40 +23,36 @@ Result<AdminAnswer> list_certificates(const AdminCluster& cluster,
 
 Result<AdminAnswer> show_authorities(const AdminCluster& cluster, const AdminRequest& /*request*/) {
     const auto& folder = cluster.folder;
-    AdminAnswer answer;
     TRY(const auto trusted, read_file(trusted_authorities(folder)));
     const auto authorities = read_authorities(folder);
-    answer.body["trusted"] = trusted;
-    answer.body["signing"] = authorities ? authorities->signing : trusted;
-    answer.body["next_step"] = std::string(to_string(next_authority_step(folder)));
-    return answer;
+    return AdminAnswer{api::write(
+        api::TrustedCas{.trusted = trusted,
+                        .signing = authorities ? authorities->signing : trusted,
+                        .next_step = std::string(to_string(next_authority_step(folder)))})};
 }
 
 Result<AdminAnswer> sign_for_operator(const AdminCluster& cluster, const AdminRequest& request) {
-    const JsonView view(request.body);
-    TRY_VOID(view.only({"signing_request"}));
-    TRY(const auto text, view.string("signing_request"));
+    TRY(const auto body, api::read_request<api::OperatorCertificateRequest>(request.body));
+    const auto& text = body.signing_request;
     if (text.empty()) {
         return fail(ErrorKind::invalid,
                     "/signing_request: must be a PKCS#10 request in PEM format");
     }
     TRY(const auto lock, lock_state(cluster.folder));
     TRY_VOID(check_rotation(cluster, {}));  // the CA has its key and has not expired
-    AdminAnswer answer;
-    TRY(answer.body["certificate"],
+    TRY(const auto certificate,
         sign_certificate(
             cluster.folder,
             {.name = "operator", .role = tls::Role::operator_, .signing_request = text},
             SystemClock().wall()));
-    answer.event = "issued an operator certificate";
-    return answer;
+    return AdminAnswer{api::write(api::OperatorCertificate{certificate}),
+                       "issued an operator certificate"};
 }
 
 Result<AdminAnswer> show_renewed(const AdminCluster& cluster, const AdminRequest& request) {
-    AdminAnswer answer;
-    TRY(answer.body["certificate"],
+    TRY(const auto certificate,
         renewed_certificate(cluster, request.http.parameters.at("name"), SystemClock().wall()));
-    return answer;
+    return AdminAnswer{api::write(api::HostCertificate{certificate})};
 }
 
 }  // namespace

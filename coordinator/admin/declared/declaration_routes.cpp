@@ -62,7 +62,6 @@ std::vector<AdminRoute> declaration_routes() {
         admin_route("POST", "/v1/plan/declarations", put_declarations<false>, "planDeclarations",
                     "Shows what these declarations would change, and what would be refused",
                     "DeclarationReport", "Declarations");
-    plan.api.route.only_reads = true;
     auto drop = admin_route("POST", "/v1/overrides/drop", post_override_drop, "dropOverrides",
                             "Ends overrides, so that the declared values apply again",
                             "DeclarationReport", "OverrideNames");

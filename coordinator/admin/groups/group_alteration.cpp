@@ -105,7 +105,6 @@ std::vector<AdminRoute> group_settings_routes() {
         "POST", "/v1/plan/group/alter", alter_group<false>, "planGroupAlteration",
         "Validates a change to a group's settings and shows whether it may lose records",
         "GroupAlteration", "GroupAlterRequest");
-    plan.api.route.only_reads = true;
     return {show, plan,
             admin_route("POST", "/v1/group/alter", alter_group<true>, "alterGroup",
                         "Changes the settings of a group", "GroupAlteration", "GroupAlterRequest")};

@@ -159,12 +159,9 @@ Result<ResetTarget> requested_target(const api::GroupResetPlanRequest& body) {
                                   Named{"offset", To::offset}, Named{"timestamp", To::time},
                                   Named{"shift", To::shift}};
     const auto& word = body.to;
-    const auto* const found = std::ranges::find(kTargets, std::string_view(word), &Named::first);
-    if (found == kTargets.end()) {
-        return fail(ErrorKind::invalid,
-                    "/to: must be earliest, latest, offset, timestamp or shift");
-    }
-    ResetTarget target{.to = found->second};
+    // The schema allows no other word.
+    ResetTarget target{
+        .to = std::ranges::find(kTargets, std::string_view(word), &Named::first)->second};
     if (target.to == To::earliest || target.to == To::latest) {
         if (body.value.is_set()) {
             return fail(ErrorKind::invalid, fmt::format("/value: {} takes no value", word));
@@ -295,7 +292,6 @@ std::vector<AdminRoute> group_routes() {
     auto plan = admin_route("POST", "/v1/plan/group/reset", plan_group_reset, "planGroupReset",
                             "Computes the new offsets of a consumer group that has no members",
                             "GroupReset", "GroupResetPlanRequest");
-    plan.api.route.only_reads = true;
     auto reset = admin_route("POST", "/v1/group/reset", post_group_reset, "resetGroup",
                              "Commits new offsets for a consumer group that has no members",
                              "GroupReset", "GroupResetRequest");
@@ -303,7 +299,6 @@ std::vector<AdminRoute> group_routes() {
     auto check = admin_route("POST", "/v1/plan/group/delete", plan_group_deletion,
                              "planGroupDeletion", "Checks whether a consumer group can be deleted",
                              "GroupDeletion", "GroupDeletionPlanRequest");
-    check.api.route.only_reads = true;
     auto removal = admin_route("DELETE", "/v1/group", remove_group, "deleteGroup",
                                "Deletes a consumer group that has no members, and its offsets",
                                "GroupDeletion");

@@ -4,6 +4,7 @@
 #include "common/base/json_null.hpp"
 #include "common/base/units.hpp"
 #include "coordinator/admin/admin_route.hpp"
+#include "coordinator/contract/messages.hpp"
 #include "coordinator/state/backup_schedule.hpp"
 #include "coordinator/state/cluster_site.hpp"
 #include "coordinator/state/owned_files.hpp"
@@ -14,31 +15,27 @@ namespace {
 Result<AdminAnswer> get_backup_schedule(const AdminCluster& cluster,
                                         const AdminRequest& /*request*/) {
     TRY(const auto schedule, read_backup_schedule(cluster.folder));
-    Json::Value out;
-    out["directory"] = schedule.directory.string();
-    out["period_seconds"] = Json::Int64{schedule.period.count()};
-    out["keep"] = schedule.keep;
-    out["encrypted"] = !schedule.passphrase.empty();
-    out["backups"] = Json::arrayValue;
     const auto listed = scheduled_backups(schedule, cluster.name);
-    out["problem"] = listed ? "" : listed.error().message;
+    api::BackupSchedule out{.directory = schedule.directory.string(),
+                            .period_seconds = schedule.period.count(),
+                            .keep = schedule.keep,
+                            .encrypted = !schedule.passphrase.empty(),
+                            .problem = listed ? "" : listed.error().message};
     const auto written = read_written_backup(cluster.folder);
     bool has_last = false;
     for (const auto& [time, file] : listed.value_or(ScheduledBackups())) {
-        out["backups"].append(file.string());
+        out.backups.push_back(file.string());
         has_last |= file == written.file && SystemClock().wall() - time < schedule.period;
     }
-    out["current"] = has_last && essential_state(cluster.folder) == written.state;
-    return AdminAnswer{.body = std::move(out)};
+    out.current = has_last && essential_state(cluster.folder) == written.state;
+    return AdminAnswer{api::write(out)};
 }
 
 Result<AdminAnswer> put_backup_schedule(const AdminCluster& cluster, const AdminRequest& request) {
     TRY(const bool unencrypted, JsonView(request.body).boolean_or("unencrypted", false));
     // The flag is a consent for this request alone, and no member of the stored schedule.
     auto stored = request.body;
-    if (stored.isObject()) {
-        stored.removeMember("unencrypted");
-    }
+    stored.removeMember("unencrypted");
     TRY(const auto schedule, parse_backup_schedule(stored));
     if (!schedule.directory.empty()) {
         if (runs_in_pods(cluster.folder)) {

@@ -64,7 +64,6 @@ std::vector<AdminRoute> broker_setting_routes() {
         "GET", "/v1/nodes/{name}/settings", get_broker_settings, "listSettings",
         "Lists the effective configuration of a running broker, without secrets", "BrokerSettings");
     route.api.route.least = http::Role::operator_;
-    route.api.path = {{.name = "name", .description = "The name of the node."}};
     return {std::move(route)};
 }
 

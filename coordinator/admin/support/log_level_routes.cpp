@@ -8,6 +8,7 @@
 #include "common/base/json.hpp"
 #include "coordinator/admin/node_choice.hpp"
 #include "coordinator/admin/support/broker_loggers.hpp"
+#include "coordinator/contract/messages.hpp"
 
 namespace ballast {
 namespace {
@@ -31,31 +32,17 @@ Result<Loggers> current_loggers(const AdminCluster& cluster, const NodeIdentity&
     return agent_api::ask_each<Loggers>(cluster.agents, {broker}, read).front();
 }
 
-AdminAnswer no_loggers(const NodeIdentity& broker) {
-    AdminAnswer answer;
-    answer.body["node"] = broker.name;
-    answer.body["loggers"] = Json::arrayValue;
-    return answer;
-}
-
-Json::Value& add_logger(AdminAnswer& answer, const std::string& logger, const std::string& level) {
-    auto& entry = answer.body["loggers"].append(Json::objectValue);
-    entry["logger"] = logger;
-    entry["level"] = level;
-    return entry;
-}
-
 Result<AdminAnswer> get_log_levels(const AdminCluster& cluster, const AdminRequest& request) {
     TRY(const auto broker, broker_in_path(cluster, request));
     TRY(const auto loggers, current_loggers(cluster, broker));
     const auto logger = coordinator::text_of(request.http, "logger");
-    auto answer = no_loggers(broker);
+    api::LogLevels answer{.node = broker.name};
     for (const auto& [name, level] : loggers) {
         if (logger.empty() || name == logger || name.starts_with(logger + ".")) {
-            add_logger(answer, name, level);
+            answer.loggers.push_back({name, level});
         }
     }
-    return answer;
+    return AdminAnswer{api::write(answer)};
 }
 
 Result<AdminAnswer> post_log_level(const AdminCluster& cluster, const AdminRequest& request) {
@@ -77,23 +64,21 @@ Result<AdminAnswer> post_log_level(const AdminCluster& cluster, const AdminReque
     const auto set = [&](agent_api::Agent& agent, std::size_t /*index*/) {
         return set_loggers(agent, broker.id, meant, explicit_level);
     };
-    const auto changed = agent_api::ask_each<void>(cluster.agents, {broker}, set);
-    if (!changed.front()) {
-        return std::unexpected(changed.front().error());
-    }
-    auto answer = no_loggers(broker);
-    answer.event = fmt::format("set the log level of {} on {} to {}", logger, broker.name, level);
+    TRY_VOID(agent_api::ask_each<void>(cluster.agents, {broker}, set).front());
+    const auto event =
+        fmt::format("set the log level of {} on {} to {}", logger, broker.name, level);
     auto after = current_loggers(cluster, broker);
     if (!after) {
         return fail(ErrorKind::unreachable,
                     fmt::format("{}, but could not read the new level ({}); check it with `ballast "
                                 "log-level {} {}`",
-                                answer.event, after.error().message, broker.name, logger));
+                                event, after.error().message, broker.name, logger));
     }
+    api::LogLevels answer{.node = broker.name};
     for (const auto& name : meant) {
-        add_logger(answer, name, (*after)[name])["before"] = before.at(name);
+        answer.loggers.push_back({name, (*after)[name], before.at(name)});
     }
-    return answer;
+    return AdminAnswer{api::write(answer), event};
 }
 
 }  // namespace

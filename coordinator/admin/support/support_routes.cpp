@@ -17,6 +17,7 @@
 #include "coordinator/admin/support/event_routes.hpp"
 #include "coordinator/admin/support/log_level_routes.hpp"
 #include "coordinator/admin/temporary_folder.hpp"
+#include "coordinator/contract/messages.hpp"
 
 namespace ballast {
 namespace {
@@ -38,9 +39,7 @@ Result<Json::Value> answer_for_bundle(const AdminCluster& cluster, const std::st
                     "a bundle from the HTTP API omits this; get it with GET " + path);
     }
     TRY(const auto configuration, cluster.document());
-    Json::Value answer;
-    answer["text"] = document::to_yaml(configuration);
-    return answer;
+    return json_object({{"text", document::to_yaml(configuration)}});
 }
 
 // Only the node.json of a node on this host says where its secrets and its software are.
@@ -59,9 +58,8 @@ std::vector<NodeIdentity> with_local_paths(const AdminCluster& cluster) {
 }
 
 Result<AdminAnswer> post_support_bundle(const AdminCluster& cluster, const AdminRequest& request) {
-    const JsonView body(request.body);
-    TRY_VOID(body.only({"nodes"}));
-    TRY(const auto names, body.strings("nodes"));
+    TRY(const auto body, api::read_request<api::SupportBundleRequest>(request.body));
+    const auto& names = *body.nodes;
     const auto members = with_local_paths(cluster);
     TRY(const auto nodes, choose_nodes(members, names));
     if (nodes.size() > kServedNodes) {

@@ -10,6 +10,7 @@
 
 #include "common/base/collect.hpp"
 #include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 #include "common/base/plural.hpp"
 #include "common/document/secrets.hpp"
 #include "coordinator/admin/groups/group_alteration.hpp"
@@ -194,7 +195,7 @@ std::vector<std::string> describe_import(const coordinator::InventoryChanges& ch
 Json::Value import_json(const coordinator::InventoryChanges& changes,
                         const std::vector<TopicChange>& plans) {
     Json::Value json;
-    for (const char* list : {"create_topics", "alter_topics", "quotas", "not_changed"}) {
+    for (const char* list : {"create_topics", "alter_topics"}) {
         json[list] = Json::arrayValue;
     }
     for (const auto& [name, topic] : changes.new_topics) {
@@ -219,9 +220,7 @@ Json::Value import_json(const coordinator::InventoryChanges& changes,
                 ? Json::Value()
                 : Json::Value(std::string(document::shown_value(change.name, change.value)));
     }
-    for (const auto& quota : changes.quotas) {
-        json["quotas"].append(quota_change_json(quota));
-    }
+    json["quotas"] = json_array(changes.quotas, quota_change_json);
     json["groups"] = Json::objectValue;
     for (const auto& [group, wanted] : changes.groups) {
         for (const auto& [name, value] : wanted.config) {
@@ -233,9 +232,7 @@ Json::Value import_json(const coordinator::InventoryChanges& changes,
     }
     json["create_acls"] = acls_json(changes.new_acls);
     json["remove_acls"] = acls_json(changes.old_acls);
-    for (const auto& words : changes.left) {
-        json["not_changed"].append(words);
-    }
+    json["not_changed"] = text_array(changes.left);
     return json;
 }
 

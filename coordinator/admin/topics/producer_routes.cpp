@@ -77,7 +77,6 @@ AdminRoute producer_route() {
                     "Counts the producer IDs of up to 100 partitions, and lists their open "
                     "transactions",
                     "TopicProducers");
-    row.api.path = {{.name = "topic", .description = "The name of the topic."}};
     row.api.query = {{.name = "partition",
                       .type = ParameterType::integer,
                       .description = "Return only this partition.",

@@ -11,7 +11,7 @@
 #include "coordinator/admin/groups/end_offsets.hpp"
 #include "coordinator/admin/topics/partition_logs.hpp"
 #include "coordinator/admin/topics/record_scan.hpp"
-#include "coordinator/admin/topics/request_numbers.hpp"
+#include "coordinator/contract/messages.hpp"
 
 namespace ballast {
 namespace {
@@ -168,30 +168,25 @@ Result<AdminAnswer> get_records(const AdminCluster& cluster, const AdminRequest&
     return answer;
 }
 
-Result<RecordQuery> parse_scan(const JsonView& body) {
+Result<RecordQuery> parse_scan(const Json::Value& request) {
     constexpr std::size_t kLongestText = 1000;
-    TRY_VOID(body.only({"partition", "offset", "timestamp", "text", "limit", "ranges", "follow"}));
-    RecordQuery query;
-    TRY(query.partition, non_negative_or(body, "partition", -1));
-    TRY(query.offset, non_negative_or(body, "offset", -1));
-    TRY(query.timestamp, non_negative_or(body, "timestamp", -1));
-    TRY(query.options.text, body.string_or("text", ""));
-    TRY(const auto limit, body.integer_or("limit", kUsualRecords));
-    if (limit < 1 || limit > kMostPageRecords || query.options.text.size() > kLongestText) {
+    TRY(const auto body, api::read_request<api::ScanRequest>(request));
+    if (body.text->size() > kLongestText) {
         return fail(ErrorKind::invalid,
                     "the limit must be from 1 to 100, and the text can have at most 1,000 bytes");
     }
-    query.options.records = static_cast<std::size_t>(limit);
-    query.options.newest_first = query.offset < 0 && query.timestamp < 0;
-    TRY(const auto ranges, body.objects("ranges"));
-    for (const auto& range : ranges) {
-        TRY(const auto partition, non_negative(range, "partition"));
-        TRY(query.ranges[partition].from, non_negative(range, "from"));
-        TRY(query.ranges[partition].to,
-            non_negative_or(range, "to", std::numeric_limits<std::int64_t>::max()));
+    RecordQuery query{.partition = body.partition.optional().value_or(-1),
+                      .offset = body.offset.optional().value_or(-1),
+                      .timestamp = body.timestamp.optional().value_or(-1),
+                      .options = {.newest_first = !body.offset.is_set() && !body.timestamp.is_set(),
+                                  .text = *body.text,
+                                  .records = static_cast<std::size_t>(*body.limit)},
+                      .follow = body.follow.optional()};
+    for (const auto& range : *body.ranges) {
+        query.ranges[range.partition] = {.from = range.from,
+                                         .to = range.to.optional().value_or(INT64_MAX)};
     }
-    if (body.has("follow")) {
-        TRY(query.follow, body.string("follow"));
+    if (query.follow) {
         query.options.time = std::chrono::seconds{2};
         if (!query.options.newest_first || !query.options.text.empty()) {
             return fail(ErrorKind::invalid,
@@ -217,21 +212,17 @@ std::string follow_ticket(const std::string& given, const http::Peer& peer,
                                                                        : ticket_until(now + 60);
 }
 
-Json::Value scan_json(ScanResult result, const PartitionLogs& logs, const ScanOptions& options) {
-    Json::Value out;
-    out["records"] = std::move(result.records);
-    out["bytes"] = result.bytes;
-    out["at_limit"] = result.is_at_limit;
-    out["limit_bytes"] = options.bytes;
-    out["limit_seconds"] = options.time.count();
-    out["ranges"] = Json::arrayValue;
-    out["failed"] = Json::arrayValue;
-    out["warnings"] = Json::arrayValue;
+api::Scan scan_message(const ScanResult& result, const PartitionLogs& logs,
+                       const ScanOptions& options) {
+    api::Scan out{.bytes = result.bytes,
+                  .at_limit = result.is_at_limit,
+                  .limit_bytes = options.bytes,
+                  .limit_seconds = options.time.count()};
     std::vector<std::string> failures;
     for (const auto& range : result.remaining) {
         const auto& log = logs.at(range.partition);
         if (range.failure) {
-            out["failed"].append(range.partition);
+            out.failed.push_back(range.partition);
         }
         if (!log.problem.empty()) {
             failures.push_back(log.problem);
@@ -241,15 +232,10 @@ Json::Value scan_json(ScanResult result, const PartitionLogs& logs, const ScanOp
             failures.push_back(
                 fmt::format("partition {}: {}", range.partition, range.failure->message));
         }
-        auto& entry = out["ranges"].append(Json::objectValue);
-        entry["partition"] = range.partition;
-        entry["from"] = range.from;
-        entry["to"] = range.to;
-        entry["log_start_offset"] = log.start;
-        entry["log_end_offset"] = log.end;
+        out.ranges.push_back({range.partition, range.from, range.to, log.start, log.end});
     }
     if (!failures.empty()) {
-        out["warnings"].append(fmt::format("{} could not be read: {}",
+        out.warnings.push_back(fmt::format("{} could not be read: {}",
                                            counted(std::ssize(failures), "partition"),
                                            failures.front()));
     }
@@ -257,7 +243,7 @@ Json::Value scan_json(ScanResult result, const PartitionLogs& logs, const ScanOp
 }
 
 Result<AdminAnswer> post_scan(const AdminCluster& cluster, const AdminRequest& request) {
-    TRY(const auto query, parse_scan(JsonView(request.body)));
+    TRY(const auto query, parse_scan(request.body));
     RecordReader reader(cluster);
     TRY_VOID(reader.open(request.http, query));
     const bool searching = !query.options.text.empty();
@@ -269,7 +255,8 @@ Result<AdminAnswer> post_scan(const AdminCluster& cluster, const AdminRequest& r
                        ? fmt::format("searched {} of {} and found {}", rounded_size(result.bytes),
                                      topic, counted(result.records.size(), "record"))
                        : read_event(topic, result.records);
-    answer.body = scan_json(std::move(result), reader.logs, query.options);
+    answer.body = api::write(scan_message(result, reader.logs, query.options));
+    answer.body["records"] = std::move(result.records);
     answer.body["topic_id"] = reader.topic.id.text();
     if (query.follow) {
         const auto ticket = follow_ticket(*query.follow, request.http.peer, reader.topic);
@@ -287,7 +274,6 @@ std::vector<AdminRoute> record_routes() {
                              "Returns records of a partition, by default the latest. The token "
                              "needs the right `read_records`",
                              "Records");
-    route.api.path = {{.name = "topic", .description = "The name of the topic."}};
     route.api.query = {{.name = "partition",
                         .type = kInteger,
                         .description = "The default is 0.",
@@ -305,7 +291,6 @@ std::vector<AdminRoute> record_routes() {
                             "Reads, searches or follows the records of all partitions, by default "
                             "the newest first. The token needs the right `read_records`",
                             "Scan", "ScanRequest");
-    scan.api.path = route.api.path;
     scan.api.is_body_optional = true;
     scan.api.route.least = http::Role::viewer;
     scan.api.route.only_reads = true;

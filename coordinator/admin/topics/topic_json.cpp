@@ -7,6 +7,7 @@
 #include "common/base/collect.hpp"
 #include "common/base/setting_value.hpp"
 #include "common/document/secrets.hpp"
+#include "coordinator/agents/broker_settings.hpp"
 
 namespace ballast {
 namespace {
@@ -20,23 +21,6 @@ bool is_wanted(const kafka::Partition& partition, std::optional<int> min_isr,
     const bool none_to_spare = in_sync < minimum || (in_sync == minimum && replicas > minimum);
     return !filter.any() || (filter.under_replicated && in_sync < replicas) ||
            (filter.at_min_isr && none_to_spare) || (filter.unavailable && partition.leader < 0);
-}
-
-const char* config_source_name(kafka::ConfigSource source) {
-    switch (source) {
-        case kafka::ConfigSource::topic:
-            return "topic";
-        case kafka::ConfigSource::group:
-            return "group";
-        case kafka::ConfigSource::dynamic_broker:
-            return "broker";
-        case kafka::ConfigSource::dynamic_broker_default:
-            return "cluster";
-        case kafka::ConfigSource::static_broker:
-            return "file";
-        default:
-            return "default";
-    }
 }
 
 }  // namespace
@@ -62,7 +46,7 @@ api::BrokerSetting config_entry_message(const kafka::ConfigEntry& entry) {
             .value = entry.value ? api::Maybe(document::shown_value(entry.name, *entry.value))
                                  : std::nullopt,
             .is_secret = entry.sensitive,
-            .source = config_source_name(entry.source)};
+            .source = coordinator::config_source_name(entry.source)};
 }
 
 api::TopicDescription topic_message(const TopicDescription& description,

@@ -313,7 +313,6 @@ std::vector<AdminRoute> topic_routes() {
     auto check =
         admin_route("POST", "/v1/plan/topics", post_topic<false>, "planTopicCreation",
                     "Checks whether a topic can be created", "TopicCreated", "TopicCreateRequest");
-    check.api.route.only_reads = true;
     auto describe = admin_route("GET", "/v1/topics/{topic}", get_topic, "describeTopic",
                                 "Returns a topic's settings and partitions. With filters, it "
                                 "returns the partitions that match any of them",
@@ -331,7 +330,6 @@ std::vector<AdminRoute> topic_routes() {
                             "planTopicAlteration",
                             "Validates a change to a topic and shows whether it may lose records",
                             "TopicAlteration", "TopicAlterRequest");
-    plan.api.route.only_reads = true;
     auto alter = admin_route("POST", "/v1/topics/{topic}/alter", alter_topic<true>, "alterTopic",
                              "Changes a topic's settings or adds partitions", "TopicAlteration",
                              "TopicAlterRequest");
@@ -351,10 +349,7 @@ std::vector<AdminRoute> topic_routes() {
         admin_route("POST", "/v1/plan/topics/{topic}/delete", plan_topic_deletion,
                     "planTopicDeletion", "Shows the records and the groups of a topic to delete",
                     "TopicDeletionPlan", "TopicDeletionPlanRequest");
-    plan_removal.api.route.only_reads = plan_removal.api.is_body_optional = true;
-    for (auto* const row : {&describe, &plan, &alter, &plan_removal, &removal}) {
-        row->api.path = {{.name = "topic", .description = "The name of the topic."}};
-    }
+    plan_removal.api.is_body_optional = true;
     std::vector<AdminRoute> rows{list, create, check, describe, plan, alter, plan_removal, removal};
     for (auto& row : rows) {
         row.api.route.deadline = std::chrono::minutes{2};

@@ -11,7 +11,6 @@
 #include "coordinator/admin/guarded_request.hpp"
 #include "coordinator/admin/topics/internal_topics.hpp"
 #include "coordinator/admin/topics/partition_logs.hpp"
-#include "coordinator/admin/topics/request_numbers.hpp"
 #include "coordinator/admin/topics/topic_change.hpp"
 #include "coordinator/admin/topics/topic_previews.hpp"
 #include "coordinator/admin/topics/truncation_by_time.hpp"
@@ -319,7 +318,6 @@ std::vector<AdminRoute> truncation_routes() {
         "POST", "/v1/plan/topics/{topic}/truncate", plan_truncation, "planTopicTruncation",
         "Shows which records a truncation would delete. The default is all of them", "Truncation",
         "TruncationPlanRequest");
-    plan.api.route.only_reads = true;
     plan.api.is_body_optional = true;
     auto truncate = admin_route("POST", "/v1/topics/{topic}/truncate", post_truncation,
                                 "truncateTopic", "Deletes the records before the offsets of a plan",
@@ -327,7 +325,6 @@ std::vector<AdminRoute> truncation_routes() {
     truncate.api.route.body_limit = 4 * kMebi;
     std::vector rows{std::move(plan), std::move(truncate)};
     for (auto& row : rows) {
-        row.api.path = {{.name = "topic", .description = "The name of the topic."}};
         row.api.route.deadline = std::chrono::minutes{2};
     }
     return rows;

@@ -6,11 +6,11 @@
 #include <set>
 #include <utility>
 
-#include "common/base/json.hpp"
 #include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/replication_password.hpp"
 #include "coordinator/admin/users/user_directory.hpp"
+#include "coordinator/contract/messages.hpp"
 #include "coordinator/pki/authorities.hpp"
 #include "coordinator/platform/hosts/joined_hosts.hpp"
 
@@ -30,26 +30,20 @@ struct ImportedUser {
     CredentialFiles before = {};  // those of the coordinator
 };
 
-Result<std::vector<ImportedUser>> parse_imported_users(const JsonView& body) {
-    TRY(const auto entries, body.objects("users"));
+Result<std::vector<ImportedUser>> parse_imported_users(
+    const std::vector<api::SecretImportUser>& entries) {
     std::vector<ImportedUser> users;
     std::set<std::string> names;
     for (const auto& entry : entries) {
-        TRY_VOID(entry.only({"name", "files"}));
-        ImportedUser user;
-        TRY(user.name, entry.string("name"));
+        ImportedUser user{.name = entry.name};
         if (!is_plain_user_name(user.name) || !names.insert(user.name).second) {
             return fail(
                 ErrorKind::invalid,
                 fmt::format("'{}' is not a valid user name, or it occurs twice", user.name));
         }
-        TRY(const auto files, entry.object("files"));
-        TRY_VOID(files.only(
-            {kUserPendingPassword, kUserPair, kUserKey, kUserPassword, kUserCertificate}));
-        for (const auto* const file : kCredentialFiles) {
-            if (files.has(file)) {
-                TRY(user.files[file], files.string(file));
-            }
+        const auto files = api::write(entry.files);
+        for (const auto& file : files.getMemberNames()) {
+            user.files[file] = files[file].asString();
         }
         users.push_back(std::move(user));
     }
@@ -154,39 +148,32 @@ Result<void> store_imported_users(const AdminCluster& cluster,
 }  // namespace
 
 Result<AdminAnswer> import_secrets(const AdminCluster& cluster, const AdminRequest& request) {
-    const JsonView body(request.body);
-    TRY_VOID(body.only({"ca_key", "replication_password", "users", "dry_run"}));
-    TRY(const auto key, body.string_or("ca_key", ""));
-    TRY(const auto password, body.string_or("replication_password", ""));
-    if (body.has("replication_password") && !body.has("ca_key")) {
+    TRY(const auto body, api::read_request<api::SecretImportRequest>(request.body));
+    const auto& key = *body.ca_key;
+    const auto& password = *body.replication_password;
+    if (body.replication_password.is_set() && !body.ca_key.is_set()) {
         return fail(ErrorKind::invalid,
                     "replication_password requires ca_key, which proves that it is this cluster's");
     }
-    TRY(const bool dry_run, body.boolean_or("dry_run", false));
-    TRY(auto users, parse_imported_users(body));
+    TRY(auto users, parse_imported_users(*body.users));
 
     TRY(const auto lock, lock_state(cluster.folder));
     TRY(const auto authorities, read_authorities(folder_with_ca(cluster.folder)));
     auto cas = authorities.others;
     cas.push_back(authorities.signing);
 
-    AdminAnswer answer;
-    answer.body["dry_run"] = dry_run;
-    answer.body["items"] = Json::Value(Json::arrayValue);
+    api::SecretImport report{.dry_run = *body.dry_run};
     const auto is_added = [&](const char* kind, const std::string& name,
                               const ImportVerdict& verdict) {
-        answer.body["items"].append(json_object({{"kind", kind},
-                                                 {"name", name},
-                                                 {"result", std::string(verdict.result)},
-                                                 {"reason", verdict.reason}}));
+        report.items.push_back({kind, name, std::string(verdict.result), verdict.reason});
         return verdict.result == kImported;
     };
     bool adds_key = false;
-    if (body.has("ca_key")) {
+    if (body.ca_key.is_set()) {
         TRY(const auto verdict, judge_imported_key(cluster.folder, key, cas));
         adds_key = is_added("ca_key", file_name::kCaKeyPath, verdict);
     }
-    const bool adds_password = body.has("replication_password") &&
+    const bool adds_password = body.replication_password.is_set() &&
                                is_added("replication_password", "pki/replication.password",
                                         judge_replication_password(cluster.folder, password));
     std::vector<ImportedUser> added;
@@ -196,7 +183,8 @@ Result<AdminAnswer> import_secrets(const AdminCluster& cluster, const AdminReque
             added.push_back(std::move(user));
         }
     }
-    if (dry_run) {
+    AdminAnswer answer{api::write(report)};
+    if (report.dry_run) {
         return answer;
     }
     if (adds_key) {

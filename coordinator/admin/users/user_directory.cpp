@@ -14,6 +14,7 @@
 #include "common/tls/node_files.hpp"
 #include "coordinator/admin/cluster_kafka.hpp"
 #include "coordinator/admin/users/revoked_users.hpp"
+#include "coordinator/contract/messages.hpp"
 #include "coordinator/credentials/client_config.hpp"
 #include "coordinator/guard/requests.hpp"
 #include "coordinator/pki/certificates.hpp"
@@ -227,30 +228,25 @@ Result<Json::Value> list_users(const AdminCluster& cluster) {
     ClusterIssuer issuer(cluster);
     const UserAccounts accounts(directory, {}, issuer);
     const auto revoked = read_revocations(cluster.folder);
-    Json::Value out;
-    out["users"] = Json::Value(Json::arrayValue);
-    out["warnings"] = Json::Value(Json::arrayValue);
+    api::UserList out;
     for (const auto& [name, in_kafka] : has_password) {
         const auto files = accounts.files(name);
-        Json::Value entry;
-        entry["name"] = name;
-        entry["certificate_ends"] = "";
-        entry["has_password"] = in_kafka;
+        api::ListedUser entry{.name = name, .has_password = in_kafka};
         if (files.certificate) {
             const auto ends = tls::certificate_expiry(directory / name / kUserCertificate);
-            entry["certificate_ends"] = ends ? to_rfc3339(*ends) : "";
+            entry.certificate_ends = ends ? to_rfc3339(*ends) : "";
         }
-        out["users"].append(std::move(entry));
+        out.users.push_back(std::move(entry));
         // A change that still runs holds the lock.
         if (files.pending_password && !is_locked(cluster.folder.state_lock()) &&
             accounts.files(name).pending_password) {
-            out["warnings"].append(unfinished_change(name, files));
+            out.warnings.push_back(unfinished_change(name, files));
         }
         if (has_revoked_certificate(cluster.folder, revoked, name)) {
-            out["warnings"].append(revoked_certificate_warning(name));
+            out.warnings.push_back(revoked_certificate_warning(name));
         }
     }
-    return out;
+    return api::write(out);
 }
 
 Json::Value credential_files_json(const CredentialFiles& files) {

@@ -81,7 +81,6 @@ std::vector<AdminRoute> user_routes() {
     auto plan = admin_route("POST", "/v1/plan/users/delete", plan_user_delete, "planUserDeletion",
                             "Show what the deletion of a user would remove", "PreviewAnswer",
                             "UserDeletionPlanRequest");
-    plan.api.route.only_reads = true;
     plan.api.refusals.push_back(404);
 
     auto settings =

@@ -2,9 +2,9 @@
 #include <fmt/format.h>
 #include <json/value.h>
 
-#include "common/base/collect.hpp"
 #include "common/base/display_width.hpp"
 #include "common/base/json.hpp"
+#include "common/base/json_array.hpp"
 #include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
@@ -74,7 +74,7 @@ class MirrorCommand {
                                         change.partitions_from, change.partitions_to));
         }
         print_space(plan);
-        print_groups(text_array(plan.groups));
+        print_groups(plan.groups);
         // MirrorMaker needs its rights as soon as the state names a topic.
         TRY_VOID(grant_rights(plan));
         if (read_.flag("dry-run")) {
@@ -99,11 +99,11 @@ class MirrorCommand {
             mirrors.append(std::move(answer));
         }
         int code = kExitDone;
-        for (const auto& mirror : mirrors) {
-            terminal_.write(fmt::format("{}: {}: {}\n", mirror["name"].asString(),
-                                        mirror["phase"].asString(), mirror["summary"].asString()));
-            print_problems(mirror["problems"]);
-            code = mirror["problems"].empty() ? code : kExitNo;
+        for (const auto& entry : mirrors) {
+            TRY(const auto mirror, api::read<api::Mirror>(entry));
+            terminal_.write(fmt::format("{}: {}: {}\n", mirror.name, mirror.phase, mirror.summary));
+            print_problems(mirror.problems);
+            code = mirror.problems.empty() ? code : kExitNo;
         }
         terminal_.write(mirrors.empty() ? "this cluster has no mirror\n" : "");
         terminal_.result()["mirrors"] = std::move(mirrors);
@@ -132,7 +132,7 @@ class MirrorCommand {
             connect_cluster(direct, MirrorCluster::Side::source, kSwitchPatience));
         if (state.phase == Phase::cut_over) {
             TRY(const auto checked, switchover.check_late_writes(*source));
-            const bool is_refused = print_refusals(outcome_json(checked, name_),
+            const bool is_refused = print_refusals(outcome_message(checked, name_),
                                                    "no: the source must not be retired yet\n");
             terminal_.write(
                 is_refused ? "" : "yes: this mirror's topics can be retired on the source\n");
@@ -147,7 +147,7 @@ class MirrorCommand {
         }
         TRY_VOID(outcome);
         print_repeats(*outcome);
-        return finish(outcome_json(*outcome, name_));
+        return finish(outcome_message(*outcome, name_));
     }
 
     Result<int> fail_over() {
@@ -162,12 +162,10 @@ class MirrorCommand {
             return kExitDone;
         }
         TRY_VOID(ask_consent("This stops the mirror for good.", Risk::loss));
-        Json::Value body;
-        body["accept_loss"] = true;
-        body["overwrite_offsets"] = read_.flag("overwrite-offsets");
+        const api::MirrorFailoverRequest request{
+            .accept_loss = true, .overwrite_offsets = read_.flag("overwrite-offsets")};
         TRY(const auto outcome,
-            call_admin(choice_,
-                       {.method = "POST", .path = path_ + "/failover", .body = std::move(body)}));
+            post_admin<api::MirrorFailover>(choice_, path_ + "/failover", request));
         return finish(outcome);
     }
 
@@ -193,18 +191,14 @@ class MirrorCommand {
         print_warning(terminal_, printable(text));
     }
 
-    Result<Json::Value> post_event(const char* action, const char* key, Json::Value value) const {
-        Json::Value body;
-        body["action"] = action;
-        body[key] = std::move(value);
-        return call_admin(choice_,
-                          {.method = "POST", .path = path_ + "/events", .body = std::move(body)});
+    Result<api::MirrorName> post_event(const api::MirrorEventRequest& event) const {
+        return post_admin<api::MirrorName>(choice_, path_ + "/events", event);
     }
 
     // The agents do not know the token, so the coordinator is asked whether its role suffices.
     Result<void> check_caller(const char* action) const {
         if (!read_.flag("dry-run")) {
-            TRY_VOID(post_event(action, "dry_run", true));
+            TRY_VOID(post_event({.action = action, .dry_run = true}));
         }
         return {};
     }
@@ -213,15 +207,14 @@ class MirrorCommand {
         if (read_.flag("dry-run")) {
             return;
         }
-        if (const auto recorded = post_event(action, "accepted_loss", text_array(lost));
+        if (const auto recorded = post_event({.action = action, .accepted_loss = lost});
             !recorded) {
             warn("the change is made, but its event was not recorded: " + recorded.error().message);
         }
     }
 
-    void print_groups(const Json::Value& groups) {
-        const auto names = to_vector(groups, &Json::Value::asString);
-        terminal_.result()["groups"] = groups;
+    void print_groups(const api::Names& names) {
+        terminal_.result()["groups"] = text_array(names);
         terminal_.write(fmt::format(
             "{}: {}\n", counted(names.size(), "consumer group"),
             names.empty() ? "check --groups, and that the source's login may describe them"
@@ -289,49 +282,47 @@ class MirrorCommand {
         if (!lockouts.empty() && read_.flag("dry-run")) {
             warn(printable(lockouts.front().message) + "; this needs --yes");
         }
-        if (rights.request.isNull() || read_.flag("dry-run")) {
+        if (rights.request.acls.empty() || read_.flag("dry-run")) {
             return {};
         }
         if (!lockouts.empty()) {
             TRY_VOID(ask_consent("For this mirror, " + printable(lockouts.front().message) + ".",
                                  Risk::lockout));
         }
-        TRY(const auto answer,
-            call_admin(choice_, {.method = "POST", .path = "/v1/acls", .body = rights.request}));
-        for (const auto& warning : answer["warnings"]) {
-            warn(warning.asString());
+        TRY(const auto answer, post_admin<api::CreatedAcls>(choice_, "/v1/acls", rights.request));
+        for (const auto& warning : answer.warnings) {
+            warn(warning);
         }
         return {};
     }
 
-    void print_problems(const Json::Value& problems) {
-        for (const auto& problem : problems) {
-            const auto step = problem["next_step"].asString();
+    void print_problems(const std::vector<api::MirrorProblem>& problems) {
+        for (const auto& [code, message, step] : problems) {
             terminal_.write(
-                fmt::format("  {}: {}\n{}", printable(problem["code"].asString()),
-                            printable(problem["message"].asString()),
+                fmt::format("  {}: {}\n{}", printable(code), printable(message),
                             step.empty() ? "" : terminal_.suggested("    next: " + step + "\n")));
         }
     }
 
     // Returns whether there is any.
-    bool print_refusals(const Json::Value& outcome, std::string_view verdict) {
-        for (const auto& warning : outcome["warnings"]) {
-            warn(warning.asString());
+    bool print_refusals(const api::MirrorFailover& outcome, std::string_view verdict) {
+        for (const auto& warning : outcome.warnings) {
+            warn(warning);
         }
-        terminal_.result()["refusals"] = outcome["refusals"];
-        terminal_.write(outcome["refusals"].empty() ? "" : verdict);
-        print_problems(outcome["refusals"]);
-        return !outcome["refusals"].empty();
+        terminal_.result()["refusals"] =
+            json_array(outcome.refusals, api::write<api::MirrorProblem>);
+        terminal_.write(outcome.refusals.empty() ? "" : verdict);
+        print_problems(outcome.refusals);
+        return !outcome.refusals.empty();
     }
 
-    int finish(const Json::Value& outcome) {
+    int finish(const api::MirrorFailover& outcome) {
         if (print_refusals(outcome, "no: the clients must stay on the source\n")) {
             return kExitRefused;
         }
-        print_groups(outcome["groups"]);
-        if (const auto& skipped = outcome["skipped_groups"]; !skipped.empty()) {
-            terminal_.result()["skipped_groups"] = skipped;
+        print_groups(outcome.groups);
+        if (const auto& skipped = *outcome.skipped_groups; !skipped.empty()) {
+            terminal_.result()["skipped_groups"] = text_array(skipped);
             print_problem(terminal_,
                           fmt::format("the mirror has ended, but {} got no position; remove the "
                                       "causes above and repeat the command, or leave them as they "
