@@ -8,10 +8,10 @@
 #include "common/base/files.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/cli/backup/backup_options.hpp"
+#include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
-#include "coordinator/host/client/coordinator_client.hpp"
 #include "coordinator/host/restore/snapshot.hpp"
 #include "coordinator/model/agentless_errors.hpp"
 #include "coordinator/state/cluster_index.hpp"
@@ -119,9 +119,8 @@ Result<void> create_backup(const Reader& read, const ClusterChoice& choice, Term
                     "--passphrase-file, or pass --unencrypted",
                     "PASSPHRASE_REQUIRED");
     }
-    const CoordinatorGet get = [&folder](const std::string& path) -> Result<Json::Value> {
-        TRY(const auto coordinator, find_coordinator(folder));
-        return ask_coordinator(coordinator, {.target = path});
+    const CoordinatorGet get = [&folder](const std::string& path) {
+        return ask_cluster(folder, {.target = path});
     };
     TRY(const auto snapshot,
         take_snapshot(folder, read.flag("without-journal") ? CoordinatorGet() : get,

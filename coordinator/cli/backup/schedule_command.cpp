@@ -7,6 +7,7 @@
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/contract/messages.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -22,20 +23,17 @@ Result<Json::Value> read_or_set_schedule(const Reader& read, const ClusterChoice
     if (!has_directory && !read.flag("off")) {
         return call_admin(choice, {.path = "/v1/backup-schedule"});
     }
-    Json::Value body;
-    body["directory"] = has_directory ? read.argument() : "";
+    api::BackupScheduleRequest body{.directory = has_directory ? read.argument() : "",
+                                    .keep = read.integer("keep")};
     if (read.text("every")) {
-        body["period_seconds"] =
-            Json::Int64{std::chrono::floor<std::chrono::seconds>(read.duration("every")).count()};
+        body.period_seconds = read.duration("every") / std::chrono::seconds{1};
     }
-    if (const auto keep = read.integer("keep")) {
-        body["keep"] = *keep;
-    }
-    TRY(body["passphrase"], read_new_passphrase(read));
+    TRY(body.passphrase, read_new_passphrase(read));
     if (read.flag("unencrypted")) {
-        body["unencrypted"] = true;
+        body.unencrypted = true;
     }
-    return call_admin(choice, {.method = "PUT", .path = "/v1/backup-schedule", .body = body});
+    return call_admin(choice,
+                      {.method = "PUT", .path = "/v1/backup-schedule", .body = api::write(body)});
 }
 
 Result<int> run_coordinator_backups(const Reader& read, const ClusterChoice& choice,

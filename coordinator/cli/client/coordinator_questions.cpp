@@ -26,6 +26,11 @@ Result<Json::Value> ask(const ClusterChoice& choice, http::ClientRequest request
     return ask_coordinator(coordinator, std::move(request));
 }
 
+Result<Json::Value> ask_cluster(const ClusterFolder& folder, http::ClientRequest request) {
+    TRY(const auto coordinator, find_coordinator(folder));
+    return ask_coordinator(coordinator, std::move(request));
+}
+
 Result<Json::Value> ask_for_preview(const ClusterChoice& choice, const std::string& path,
                                     const Json::Value& body) {
     constexpr std::chrono::seconds kReadsAllTopics{60};

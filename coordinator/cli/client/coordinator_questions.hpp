@@ -24,6 +24,8 @@ using Page = std::string (*)(const Json::Value&, const Terminal&);
 Result<Coordinator> coordinator_of(const ClusterChoice& choice);
 // Errors: also those of ask_coordinator().
 Result<Json::Value> ask(const ClusterChoice& choice, http::ClientRequest request);
+// A host's directory is not in the user's list of clusters, so it is used directly.
+Result<Json::Value> ask_cluster(const ClusterFolder& folder, http::ClientRequest request);
 // Posts to a route that only plans, and gives it a minute. Errors: as ask().
 Result<Json::Value> ask_for_preview(const ClusterChoice& choice, const std::string& path,
                                     const Json::Value& body = Json::objectValue);

@@ -79,10 +79,8 @@ Result<int> run_config_import(const Reader& read, const ClusterChoice& /*choice*
     TRY_VOID(check_one_cluster(files.declarations));
     const bool has_cluster = !files.properties.empty();
     if (has_cluster && files.declarations.wants_values) {
-        return report_error(terminal, {ErrorKind::invalid,
-                                       "--helm-values does not convert a properties file; import "
-                                       "that by itself",
-                                       {}});
+        return fail(ErrorKind::invalid,
+                    "--helm-values does not convert a properties file; import that by itself");
     }
     const auto values = values_to_yaml(files.declarations.values);
     auto imported = has_cluster ? import_cluster(files.properties) : ImportedCluster{};

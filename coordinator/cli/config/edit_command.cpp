@@ -6,7 +6,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
 #include <cerrno>
 #include <cstdlib>
 #include <utility>
@@ -21,6 +20,7 @@
 #include "coordinator/cli/operations/operation_exit_codes.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/cli/topics/java_launch.hpp"
 #include "coordinator/plan/changes/revision_text.hpp"
 
 namespace ballast::cli {
@@ -55,11 +55,8 @@ Result<fs::path> new_file(const std::string& text) {
 // The variable may hold options, so a shell splits it, as for git.
 Result<void> run_editor(const fs::path& file) {
     const auto command = editor();
-    std::array<std::string, 5> words{"sh", "-c", command + " \"$1\"", "sh", file.string()};
-    std::array<char*, 6> argv{};
-    for (std::size_t i = 0; i < words.size(); ++i) {
-        argv.at(i) = words.at(i).data();
-    }
+    std::vector<std::string> words{"sh", "-c", command + " \"$1\"", "sh", file.string()};
+    const auto argv = to_argv(words);
     pid_t pid = 0;
     const int failed = ::posix_spawnp(&pid, "sh", nullptr, nullptr, argv.data(), environ);
     if (failed != 0) {

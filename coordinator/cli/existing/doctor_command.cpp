@@ -22,12 +22,6 @@ namespace {
 
 constexpr Json::ArrayIndex kShownEntries = 5;
 
-Colour severity_colour(const Json::Value& finding) {
-    return finding["severity"] == "critical" ? Colour::red
-           : finding["severity"] == "info"   ? Colour::dim
-                                             : Colour::yellow;
-}
-
 std::string finding_lines(const Json::Value& findings, const Terminal& terminal) {
     std::string out;
     for (const auto& finding : findings) {
@@ -38,7 +32,7 @@ std::string finding_lines(const Json::Value& findings, const Terminal& terminal)
         }
         out += fmt::format(
             "  {}: {}{}\n    {}\n    Remedy: {}\n",
-            terminal.paint(severity_colour(finding),
+            terminal.paint(severity_colour(text_member(finding, "severity")),
                            text_member(finding, "severity") + " " + text_member(finding, "code")),
             join(subjects, ", "),
             all.size() > kShownEntries ? fmt::format(" and {} more", all.size() - kShownEntries)
@@ -167,7 +161,7 @@ std::string doctor_page(const Json::Value& report, const Terminal& terminal) {
     for (const auto& finding : report["health"]["findings"]) {
         out += fmt::format(
             "  {}: {}\n",
-            terminal.paint(severity_colour(finding),
+            terminal.paint(severity_colour(text_member(finding, "severity")),
                            text_member(finding, "severity") + " " + text_member(finding, "code")),
             text_member(finding, "message"));
     }

@@ -15,11 +15,6 @@
 
 namespace ballast::cli {
 
-Result<Json::Value> ask_cluster(const ClusterFolder& folder, http::ClientRequest request) {
-    TRY(const auto coordinator, find_coordinator(folder));
-    return ask_coordinator(coordinator, std::move(request));
-}
-
 Result<RunningCoordinator> running_coordinator(const ClusterFolder& folder) {
     TRY(const auto health, ask_cluster(folder, {.target = "/v1/health"}));
     return RunningCoordinator{coordinator_version(health), health["coordinator_sha256"].asString()};

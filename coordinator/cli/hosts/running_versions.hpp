@@ -1,17 +1,11 @@
 // Which versions of Ballast run in a cluster, and whether this one would replace a newer one.
 #pragma once
 
-#include <json/value.h>
-
 #include <string>
 
-#include "common/http/client.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 
 namespace ballast::cli {
-
-// A host's directory is not in the user's list of clusters, so it is used directly.
-Result<Json::Value> ask_cluster(const ClusterFolder& folder, http::ClientRequest request);
 
 struct RunningCoordinator {
     std::string version;

@@ -89,8 +89,9 @@ Result<api::Operation> request_steering(std::string_view verb, const Reader& rea
     return operation;
 }
 
-Result<int> steer(std::string_view verb, std::string_view wanted_state, const Reader& read,
-                  const ClusterChoice& choice, Terminal& terminal) {
+// `operations pause`, `resume` and `cancel`.
+Result<int> steer(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto verb = read.path().substr(read.path().find(' ') + 1);
     if (read.flag("dry-run")) {
         TRY(const auto chosen, chosen_operation(read, coordinator_of(choice)));
         return report_dry_run(
@@ -100,7 +101,9 @@ Result<int> steer(std::string_view verb, std::string_view wanted_state, const Re
     return run_operation(
         {.waiting = read_waiting(read),
          .format = read.output(),
-         .wanted_state = wanted_state,
+         .wanted_state = verb == "pause"    ? "PAUSED"
+                         : verb == "resume" ? "DONE"
+                                            : "CANCELLED",
          .begin =
              [&](const Coordinator& server) {
                  return request_steering(verb, read, server, terminal);
@@ -120,21 +123,6 @@ Result<int> run_operations_watch(const Reader& read, const ClusterChoice& choice
     TRY(const auto chosen, chosen_operation(read, coordinator_of(choice)));
     return show_operation(chosen.coordinator, chosen.id, read.output(), Told::each_change, deadline,
                           terminal);
-}
-
-Result<int> run_operations_pause(const Reader& read, const ClusterChoice& choice,
-                                 Terminal& terminal) {
-    return steer("pause", "PAUSED", read, choice, terminal);
-}
-
-Result<int> run_operations_resume(const Reader& read, const ClusterChoice& choice,
-                                  Terminal& terminal) {
-    return steer("resume", "DONE", read, choice, terminal);
-}
-
-Result<int> run_operations_cancel(const Reader& read, const ClusterChoice& choice,
-                                  Terminal& terminal) {
-    return steer("cancel", "CANCELLED", read, choice, terminal);
 }
 
 Result<int> run_operations_rollback(const Reader& read, const ClusterChoice& choice,
@@ -252,8 +240,7 @@ std::vector<CommandSpec> operation_rows() {
                   "Lists each batch with the reason why it was chosen, anything that was refused, "
                   "and what the operation is waiting for.",
                   {"ballast operations explain", "Find out why the current operation is waiting"}),
-        steering(about_one("operations pause", run_operations_pause,
-                           "Pause an operation after the current batch",
+        steering(about_one("operations pause", steer, "Pause an operation after the current batch",
                            "Restarts that are in progress finish first. If one of those nodes does "
                            "not recover, the operation halts instead.",
                            {"ballast operations pause --wait",
@@ -262,24 +249,23 @@ std::vector<CommandSpec> operation_rows() {
                  "there is no such operation; with --wait, it was halted or cancelled",
                  "refused: the operation is not running"),
         steering(
-            about_one("operations resume", run_operations_resume,
-                      "Resume a paused or halted operation",
+            about_one("operations resume", steer, "Resume a paused or halted operation",
                       "Nodes that the operation has already restarted are not restarted again.",
                       {"ballast operations resume --wait",
                        "Resume, and follow the operation to its end"}),
             "the operation was resumed; with --wait, it is done",
             "there is no such operation; with --wait, it was paused, halted or cancelled",
             "refused: the operation is not paused or halted"),
-        steering(about_one("operations cancel", run_operations_cancel,
-                           "Cancel an operation after the current batch",
-                           "Restarts that are in progress finish first. A node that does not "
-                           "recover is left as it is; inspect it with `ballast node show`. "
-                           "Cancelling a rebalance moves its partitions back.",
-                           {"ballast operations cancel --wait",
-                            "Cancel, and wait until the operation has ended"}),
-                 "the cancellation was requested; with --wait, the operation has ended",
-                 "there is no such operation, or you pressed Ctrl-C",
-                 "refused: the operation has already ended"),
+        steering(
+            about_one("operations cancel", steer, "Cancel an operation after the current batch",
+                      "Restarts that are in progress finish first. A node that does not "
+                      "recover is left as it is; inspect it with `ballast node show`. "
+                      "Cancelling a rebalance moves its partitions back.",
+                      {"ballast operations cancel --wait",
+                       "Cancel, and wait until the operation has ended"}),
+            "the cancellation was requested; with --wait, the operation has ended",
+            "there is no such operation, or you pressed Ctrl-C",
+            "refused: the operation has already ended"),
         rollback_spec()};
 }
 

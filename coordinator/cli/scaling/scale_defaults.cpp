@@ -18,20 +18,10 @@ namespace {
 
 constexpr const char* kDefaultsOutdated = "DEFAULTS_OUTDATED";
 
-// Null if there is none.
-Json::Value health_finding(const Json::Value& health, std::string_view code) {
-    for (const auto& finding : health["findings"]) {
-        if (finding["code"].asString() == code) {
-            return finding;
-        }
-    }
-    return {};
-}
-
 // The coordinator brings the brokers' settings up to date before it reports drift.
-Result<Json::Value> health_with_settings(const Coordinator& coordinator) {
-    TRY_VOID(ask_coordinator(coordinator, {.target = "/v1/drift"}));
-    return ask_coordinator(coordinator, {.target = "/v1/health"});
+Result<api::Health> health_with_settings(const ClusterChoice& choice) {
+    TRY_VOID(ask(choice, {.target = "/v1/drift"}));
+    return get<api::Health>(choice, "/v1/health");
 }
 
 void print_topics_with_few_replicas(const ClusterChoice& choice, Terminal& terminal) {
@@ -65,9 +55,7 @@ void print_topics_with_few_replicas(const ClusterChoice& choice, Terminal& termi
 }  // namespace
 
 void print_defaults_advice(const ClusterChoice& choice, Terminal& terminal) {
-    const auto coordinator = coordinator_of(choice);
-    const auto health =
-        coordinator ? health_with_settings(*coordinator) : std::unexpected(coordinator.error());
+    const auto health = health_with_settings(choice);
     if (!health) {
         print_warning(terminal, fmt::format("nodes may need a restart for the new default "
                                             "replication factor; see `ballast health` ({})",
@@ -76,10 +64,10 @@ void print_defaults_advice(const ClusterChoice& choice, Terminal& terminal) {
     }
     print_topics_with_few_replicas(choice, terminal);
     for (const auto* const code : {kDefaultsOutdated, "MIN_ISR_HELD"}) {
-        if (const auto finding = health_finding(*health, code); !finding.isNull()) {
-            terminal.write(terminal.suggested(fmt::format("action needed: {}\n  {}\n",
-                                                          finding["message"].asString(),
-                                                          finding["next_step"].asString())));
+        const auto finding = std::ranges::find(health->findings, code, &api::Finding::code);
+        if (finding != health->findings.end()) {
+            terminal.write(terminal.suggested(
+                fmt::format("action needed: {}\n  {}\n", finding->message, finding->next_step)));
         }
     }
 }

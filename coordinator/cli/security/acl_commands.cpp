@@ -64,11 +64,6 @@ std::string page_of(std::vector<Acl> acls, const Terminal& terminal) {
     return table.render(terminal);
 }
 
-void print_acls(const std::vector<Acl>& acls, OutputFormat format, Terminal& terminal) {
-    terminal.write(is_structured(format) ? structured_text(acl_list_answer(acls), format)
-                                         : page_of(acls, terminal));
-}
-
 Result<int> run_acl_missing(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     if (read.flag("allow") && !read.flag("yes") && !read_consent(read).lockout &&
         !terminal.can_ask()) {  // before the long wait
@@ -170,7 +165,9 @@ Result<int> run_acl_list(const Reader& read, const ClusterChoice& choice, Termin
         terminal.write("no ACL matches the filter\n");
         return kExitDone;
     }
-    print_acls(matching, read.output(), terminal);
+    terminal.write(is_structured(read.output())
+                       ? structured_text(acl_list_answer(matching), read.output())
+                       : page_of(matching, terminal));
     return kExitDone;
 }
 

@@ -1,11 +1,10 @@
 #include "coordinator/cli/security/certificate_refresh.hpp"
 
-#include <json/value.h>
-
 #include <utility>
 
 #include "common/tls/signing_request.hpp"
 #include "coordinator/cli/client/admin_call.hpp"
+#include "coordinator/contract/messages.hpp"
 #include "coordinator/pki/certificate_look.hpp"
 #include "coordinator/state/file_lock.hpp"
 
@@ -65,8 +64,7 @@ Result<bool> refresh_workstation(const ClusterChoice& choice, const ClusterFolde
     TRY(auto request, tls::make_signing_request({"operator"}, tls::KeyKind::ec));
     tls::Credentials pair;
     pair.key = std::move(request.key);
-    Json::Value body;
-    body["signing_request"] = request.text;
+    const auto body = api::write(api::OperatorCertificateRequest{request.text});
     TRY(const auto issued,
         call_admin(choice, {.method = "POST", .path = "/v1/certificates/operator", .body = body}));
     pair.certificate = issued["certificate"].asString();

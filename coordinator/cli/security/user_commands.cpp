@@ -103,12 +103,6 @@ Result<int> delete_user(const std::string& name, bool keeps_acls, const ClusterC
     return report_user_change(answer, true, terminal);
 }
 
-void print_user_warnings(const Json::Value& warnings, Terminal& terminal) {
-    for (const auto& warning : warnings) {
-        print_warning(terminal, warning.asString());
-    }
-}
-
 std::string users_page(const api::UserList& answer, const Terminal& terminal) {
     if (answer.users.empty()) {
         return "there are no users; create one with `ballast user create NAME`\n";
@@ -127,7 +121,9 @@ Result<int> run_user_list(const Reader& read, const ClusterChoice& choice, Termi
     Json::Value warnings;
     answer.removeMember("warnings", &warnings);
     const int code = print_or_report(answer, read.output(), users_page, terminal);
-    print_user_warnings(warnings, terminal);
+    for (const auto& warning : warnings) {
+        print_warning(terminal, warning.asString());
+    }
     return code;
 }
 

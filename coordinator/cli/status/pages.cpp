@@ -13,14 +13,11 @@
 #include "common/kafka/features.hpp"
 #include "coordinator/cli/output/preview_page.hpp"
 #include "coordinator/cli/output/table.hpp"
+#include "coordinator/cli/topics/api_answers.hpp"
 #include "coordinator/preview/plan_previews.hpp"
 
 namespace ballast::cli {
 namespace {
-
-std::string number(const Json::Value& value, const char* name) {
-    return value[name].isIntegral() ? fmt::format("{}", value[name].asInt64()) : "-";
-}
 
 std::string tenths(const Json::Value& value, const char* name) {
     return value[name].isNumeric() ? fmt::format("{:.1f}", value[name].asDouble()) : "-";
@@ -42,10 +39,6 @@ std::string facts_age(const Json::Value& answer) {
 
 Colour verdict_colour(const std::string& verdict) {
     return verdict == "OK" ? Colour::green : verdict == "UNSAFE" ? Colour::red : Colour::yellow;
-}
-
-Colour severity_colour(const std::string& severity) {
-    return severity == "critical" ? Colour::red : severity == "info" ? Colour::dim : Colour::yellow;
 }
 
 // "  CODE  message", one for each.
@@ -86,11 +79,11 @@ void add_broker(Table& table, const Json::Value& node) {
     const auto& kafka = node["kafka"];
     auto cells = common_cells(node);
     cells.insert(cells.end(), {{kafka["controller"].asBool() ? "controller" : ""},
-                               {number(kafka, "leaders")},
-                               {number(kafka, "partitions")},
-                               {number(kafka, "under_replicated")},
-                               {number(kafka, "at_min_isr")},
-                               {number(kafka, "under_min_isr")},
+                               {number_cell(kafka["leaders"])},
+                               {number_cell(kafka["partitions"])},
+                               {number_cell(kafka["under_replicated"])},
+                               {number_cell(kafka["at_min_isr"])},
+                               {number_cell(kafka["under_min_isr"])},
                                {disk(node)},
                                {text_member(node, "rack")},
                                {tenths(node, "heard_seconds_ago")},
@@ -102,11 +95,11 @@ void add_server(Table& table, const Json::Value& node) {
     const auto& server = node["zookeeper"];
     auto cells = common_cells(node);
     cells.insert(cells.end(), {{text_member(server, "mode")},
-                               {number(server, "synced_followers")},
+                               {number_cell(server["synced_followers"])},
                                {tenths(server, "latency_avg_ms")},
                                {tenths(server, "latency_max_ms")},
-                               {number(server, "connections")},
-                               {number(server, "outstanding")},
+                               {number_cell(server["connections"])},
+                               {number_cell(server["outstanding"])},
                                {disk(node)},
                                {tenths(node, "heard_seconds_ago")}});
     table.add(std::move(cells));
@@ -132,11 +125,11 @@ std::string quorum_line(const Json::Value& quorum) {
     }
     const auto leader = text_member(quorum, "leader");
     return fmt::format("controller quorum: {} of {} controllers serving, {}{}{}\n",
-                       number(quorum, "serving"), number(quorum, "wanted"),
-                       has_unknown ? number(quorum, "unknown") + " unknown, " : "",
+                       number_cell(quorum["serving"]), number_cell(quorum["wanted"]),
+                       has_unknown ? number_cell(quorum["unknown"]) + " unknown, " : "",
                        leader.empty() ? "no known leader" : "leader " + leader,
                        quorum["synced_followers"].isIntegral()
-                           ? ", followers in sync: " + number(quorum, "synced_followers")
+                           ? ", followers in sync: " + number_cell(quorum["synced_followers"])
                            : "");
 }
 
@@ -212,6 +205,10 @@ std::string application_findings(const Json::Value& findings, const Terminal& te
 }
 
 }  // namespace
+
+Colour severity_colour(const std::string& severity) {
+    return severity == "critical" ? Colour::red : severity == "info" ? Colour::dim : Colour::yellow;
+}
 
 std::string text_member(const Json::Value& value, const char* name) {
     return value[name].isString() ? printable(value[name].asString()) : std::string();

@@ -18,6 +18,7 @@ std::string plan_page(const api::Plan& plan, const Terminal& terminal);
 
 // A member of an answer, fit for a terminal; empty where it is no text.
 std::string text_member(const Json::Value& value, const char* name);
+Colour severity_colour(const std::string& severity);
 
 // These two are empty unless the answer is about a cluster without agents.
 std::string not_checked_lines(const Json::Value& answer);

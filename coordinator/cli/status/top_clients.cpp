@@ -94,17 +94,14 @@ Result<void> check_top_options(const Reader& read) {
 
 Result<int> run_top_clients(const Reader& read, const Coordinator& coordinator,
                             Terminal& terminal) {
-    Json::Value body(Json::objectValue);
-    if (const auto by = read.text("by")) {
-        body["by"] = *by;
-    }
+    api::ClientMeasurementRequest body{.by = read.text("by")};
     if (read.flag("for")) {
-        body["seconds"] = std::chrono::ceil<std::chrono::seconds>(read.duration("for")).count();
+        body.seconds = std::chrono::ceil<std::chrono::seconds>(read.duration("for")).count();
     }
     InterruptWait interrupts;
-    TRY(const auto started,
-        ask_coordinator(coordinator,
-                        {.method = "POST", .target = kClientLoadPath, .body = to_json(body)}));
+    TRY(const auto started, ask_coordinator(coordinator, {.method = "POST",
+                                                          .target = kClientLoadPath,
+                                                          .body = to_json(api::write(body))}));
     if (!is_structured(read.output())) {
         terminal.write_error(
             fmt::format("measuring the clients for {}; press Ctrl-C to cancel\n",

@@ -3,19 +3,14 @@
 #include "coordinator/admin/support/agent_log_source.hpp"
 #include "coordinator/admin/support/collect_cluster.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
+#include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/logs/coordinator_log_source.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
-#include "coordinator/host/client/coordinator_client.hpp"
 #include "coordinator/host/client/interrupt_wait.hpp"
 
 namespace ballast::cli {
 namespace {
-
-Result<Json::Value> get_from_coordinator(const ClusterFolder& folder, const std::string& path) {
-    TRY(const auto coordinator, find_coordinator(folder));
-    return ask_coordinator(coordinator, {.target = path});
-}
 
 // The CLI collects the bundle itself: it sees the files of its own host, it works while the
 // coordinator is down, and it is not bound by the size limits of the coordinator's route.
@@ -26,7 +21,7 @@ Result<WrittenBundle> collect(const ChosenNodes& chosen, bool whole_cluster,
     TRY(const auto events, make_agent_log_source(chosen.folder, "/v1/events"));
     CoordinatorLogSource coordinator_events(chosen.folder, "events", nullptr);
     const AskCoordinator ask_about_cluster = [&](const std::string& path) {
-        return get_from_coordinator(chosen.folder, path);
+        return ask_cluster(chosen.folder, {.target = path});
     };
     InterruptWait interrupts;
     bool broken_off = false;

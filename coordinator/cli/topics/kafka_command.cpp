@@ -197,7 +197,8 @@ Result<std::vector<std::string>> command_line(const Reader& read, const ClusterC
 }
 
 // Returns only where the tool cannot be run.
-Result<int> run_kafka_tool(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<int> run_kafka_tool(const Reader& read, const ClusterChoice& choice,
+                           Terminal& /*terminal*/) {
     TRY(auto words, command_line(read, choice));
     const auto argv = to_argv(words);
     std::signal(SIGPIPE, SIG_DFL);

@@ -8,6 +8,7 @@
 #include "coordinator/admin/topics/internal_topics.hpp"
 #include "coordinator/admin/topics/refusals.hpp"
 #include "coordinator/admin/topics/topic_json.hpp"
+#include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/operations/run_change.hpp"
 #include "coordinator/cli/output/answer.hpp"
@@ -17,16 +18,13 @@
 #include "coordinator/cli/topics/producers_command.hpp"
 #include "coordinator/cli/topics/topic_output.hpp"
 #include "coordinator/cli/topics/truncate_command.hpp"
-#include "coordinator/host/client/coordinator_client.hpp"
-#include "coordinator/state/cluster_index.hpp"
 
 namespace ballast::cli {
 namespace {
 
 // All pages of the coordinator's answer in one.
 Result<Json::Value> troubled_topics(const PartitionFilter& trouble, const ClusterChoice& choice) {
-    TRY(const auto folder, find_cluster(choice.name, choice.dir));
-    TRY(const auto coordinator, find_coordinator(folder));
+    TRY(const auto coordinator, coordinator_of(choice));
     std::map<std::string, std::string> query;
     for (const auto& [name, wanted] : {std::pair{"under_replicated", trouble.under_replicated},
                                        std::pair{"at_min_isr", trouble.at_min_isr},
@@ -91,8 +89,7 @@ Result<int> run_topic_list(const Reader& read, const ClusterChoice& choice, Term
 
 // Reading all groups is too costly for one topic, so this uses the coordinator's last measurement.
 Result<Json::Value> measured_groups(const ClusterChoice& choice, const std::string& topic) {
-    TRY(const auto folder, find_cluster(choice.name, choice.dir));
-    TRY(const auto coordinator, find_coordinator(folder));
+    TRY(const auto coordinator, coordinator_of(choice));
     const auto target = http::make_target(
         "/v1/usage/groups", {{"topic", topic}, {"sort", "topic_lag"}, {"limit", "200"}});
     return ask_coordinator(coordinator, {.target = target}, std::chrono::seconds{1});

@@ -55,7 +55,7 @@ class Down {
           folder_(std::move(folder)),
           record_(std::move(record)) {}
 
-    int run();
+    Result<int> run();
 
   private:
     DownOptions options_;
@@ -69,7 +69,7 @@ class Down {
     bool confirm(const PurgeList& list);
     int stop(std::vector<StopTarget> targets);
     int tell(const StopResult& result, SteadyTime begin);
-    int purge_all();
+    Result<int> purge_all();
     void warn_of_next_up(const std::vector<StopTarget>& targets);
     void warn_of_lost_quorum(const std::vector<StopTarget>& targets);
     void warn_of_unclean(const std::vector<std::string>& stopped);
@@ -195,19 +195,14 @@ void Down::warn_of_unclean(const std::vector<std::string>& stopped) {
     }
 }
 
-int Down::purge_all() {
+Result<int> Down::purge_all() {
     (void)keep_cluster_id(folder_);  // a broker may have finished its first start meanwhile
-    const auto folders = user_folders();
-    const auto list = list_purge(folder_, record_);  // again: the stop has changed the folders
-    if (!folders || !list) {
-        return print_error(terminal_, !folders ? folders.error() : list.error());
-    }
+    TRY(const auto folders, user_folders());
+    TRY(const auto list, list_purge(folder_, record_));  // again: the stop has changed the folders
     AddressClaims claims;
-    ClusterIndex index(folders->data);
-    if (const auto purged = purge(folder_, record_, *list, claims, index); !purged) {
-        return print_error(terminal_, purged.error());
-    }
-    for (const auto& [path, reason] : list->strangers) {
+    ClusterIndex index(folders.data);
+    TRY_VOID(purge(folder_, record_, list, claims, index));
+    for (const auto& [path, reason] : list.strangers) {
         auto& entry = terminal_.result()["not_deleted"].append(Json::objectValue);
         entry["path"] = path.string();
         entry["reason"] = reason;
@@ -219,7 +214,7 @@ int Down::purge_all() {
     return kExitDone;
 }
 
-int Down::run() {
+Result<int> Down::run() {
     terminal_.result()["name"] = record_.name;
     terminal_.result()["purged"] = false;
     for (const auto* member : {"stopped", "failed", "not_deleted"}) {
@@ -227,26 +222,22 @@ int Down::run() {
     }
     auto lock = FileLock::take(folder_.lock());
     if (!lock) {
-        return print_error(terminal_,
-                           in_context(std::move(lock).error(),
-                                      "another `up` or `down`, or an operation of the coordinator, "
-                                      "is changing this cluster; try again in a moment"));
+        return std::unexpected(
+            in_context(std::move(lock).error(),
+                       "another `up` or `down`, or an operation of the coordinator, "
+                       "is changing this cluster; try again in a moment"));
     }
     // Before anything is deleted; where no broker has served there is no id and nothing of it.
     (void)keep_cluster_id(folder_);
-    const auto nodes = read_nodes(folder_);
-    const auto list = options_.purge ? list_purge(folder_, record_) : PurgeList{};
-    if (!nodes || !list) {
-        return print_error(terminal_, !nodes ? nodes.error() : list.error());
-    }
-    if (options_.purge && !confirm(*list)) {
-        return print_error(terminal_, {ErrorKind::refused,
-                                       "the purge was not confirmed, so nothing was changed: type "
-                                       "the cluster name when prompted, or pass --yes in a script",
-                                       {}});
+    TRY(const auto nodes, read_nodes(folder_));
+    TRY(const auto list, options_.purge ? list_purge(folder_, record_) : PurgeList{});
+    if (options_.purge && !confirm(list)) {
+        return fail(ErrorKind::refused,
+                    "the purge was not confirmed, so nothing was changed: type "
+                    "the cluster name when prompted, or pass --yes in a script");
     }
     std::vector<StopTarget> targets;
-    for (const auto& node : *nodes) {
+    for (const auto& node : nodes) {
         const auto folder = folder_.node(node.name);
         if (processes_.find_init(folder).state != InitFact::State::none ||
             processes_.find_jvm(folder)) {
@@ -264,11 +255,8 @@ int Down::run() {
         return code;
     }
     // The last, so that it sees to the end.
-    if (const auto stopped = stop_init(folder_.coordinator(), "the coordinator", processes_, clock_,
-                                       clock_.steady() + options_.timeout);
-        !stopped) {
-        return print_error(terminal_, stopped.error());
-    }
+    TRY_VOID(stop_init(folder_.coordinator(), "the coordinator", processes_, clock_,
+                       clock_.steady() + options_.timeout));
     if (options_.purge) {
         return purge_all();
     }
@@ -280,6 +268,13 @@ int Down::run() {
     return kExitDone;
 }
 
+Result<int> take_down(const DownOptions& options, Terminal& terminal) {
+    TRY(const auto folder, find_cluster(options.name, options.dir));
+    TRY_VOID(check_is_local(folder, options.purge ? LocalCommand::purge : LocalCommand::down));
+    TRY(auto record, read_record(folder));
+    return Down(options, terminal, folder, std::move(record)).run();
+}
+
 int run_down(const Reader& read, const ClusterChoice& /*choice*/, Terminal& terminal) {
     const DownOptions options{.name = read.text("name").value_or(""),
                               .dir = read.text("dir").value_or(""),
@@ -287,19 +282,8 @@ int run_down(const Reader& read, const ClusterChoice& /*choice*/, Terminal& term
                               .yes = read.flag("yes"),
                               .timeout = read.duration("timeout")};
     ::umask(077);
-    const auto folder = find_cluster(options.name, options.dir);
-    if (!folder) {
-        return print_error(terminal, folder.error());
-    }
-    const auto command = options.purge ? LocalCommand::purge : LocalCommand::down;
-    if (const auto local = check_is_local(*folder, command); !local) {
-        return print_error(terminal, local.error());
-    }
-    auto record = read_record(*folder);
-    if (!record) {
-        return print_error(terminal, record.error());
-    }
-    return Down(options, terminal, *folder, *std::move(record)).run();
+    const auto code = take_down(options, terminal);
+    return code ? *code : print_error(terminal, code.error());
 }
 
 CommandSpec down_spec() {
