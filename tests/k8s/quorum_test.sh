@@ -28,6 +28,8 @@ combined() {
 # The second values have a code, which a rollback to them must not bring back into force.
 confirmed() {
   local shorter=(--set 'kafka.config.log\.cleaner\.delete\.retention\.ms=60000') revision
+  check "a setting without its code holds back the new broker" refused_codes "${shorter[@]}" --set kafka.replicas=4
+  check "so nothing was started" lacks 'scale-[0-9]' ballast operations list
   check "values that can lose records are refused with a code" refused_codes "${shorter[@]}"
   check "with that code, they apply" helm_waits upgrade "${shorter[@]}" "$(cat "$work/said")"
   check "and the brokers have them" broker_has log.cleaner.delete.retention.ms 60000

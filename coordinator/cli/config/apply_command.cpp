@@ -18,7 +18,6 @@
 #include "coordinator/cli/config/declaration_apply.hpp"
 #include "coordinator/cli/config/document_edit.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/operations/operation_exit_codes.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/operations/run_change.hpp"
@@ -268,7 +267,7 @@ int run_apply_command(const Reader& read, const ClusterChoice& choice, Terminal&
 
 CommandSpec diff_spec() {
     return {.path = "diff",
-            .run = reporting<run_diff>,
+            .run = run_diff,
             .summary = "Preview a configuration change and its restarts",
             .text =
                 "Compares a cluster configuration with the current one, and shows each change and "

@@ -13,7 +13,6 @@
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/node/node_result.hpp"
 #include "coordinator/cli/node/orders.hpp"
 #include "coordinator/cli/node/several_nodes.hpp"
@@ -183,7 +182,7 @@ std::vector<ExitCodeSpec> order_exit_codes(std::string_view done) {
 CommandSpec node_stop_spec() {
     return {
         .path = "node stop",
-        .run = reporting<run_node_order_command>,
+        .run = run_node_order_command,
         .summary = "Stop nodes and keep them stopped",
         .text =
             "Shuts down each node's JVM gracefully. A broker that is still starting gets 60 "
@@ -204,7 +203,7 @@ CommandSpec node_stop_spec() {
 CommandSpec node_start_spec() {
     return {
         .path = "node start",
-        .run = reporting<run_node_order_command>,
+        .run = run_node_order_command,
         .summary = "Start nodes that are stopped or blocked (HELD)",
         .text =
             "Starts each node and resets its restart limit. All pre-start safety checks still run, "
@@ -219,7 +218,7 @@ CommandSpec node_start_spec() {
 CommandSpec node_restart_spec() {
     return {
         .path = "node restart",
-        .run = reporting<run_node_order_command>,
+        .run = run_node_order_command,
         .summary = "Restart nodes one at a time",
         .text =
             "Restarts each node's JVM and waits until it is ready before moving on to the next "
@@ -240,7 +239,7 @@ CommandSpec node_restart_spec() {
 
 CommandSpec node_hold_spec() {
     return {.path = "node hold",
-            .run = reporting<run_node_order_command>,
+            .run = run_node_order_command,
             .summary = "Put nodes on hold",
             .text =
                 "Leaves each node's JVM as it is. Until you run `ballast node release`, nothing "
@@ -257,7 +256,7 @@ CommandSpec node_hold_spec() {
 CommandSpec node_release_spec() {
     return {
         .path = "node release",
-        .run = reporting<run_node_order_command>,
+        .run = run_node_order_command,
         .summary = "Release the hold on nodes",
         .text =
             "Resumes normal supervision. If a node should be running but is not, it is started.",

@@ -8,7 +8,6 @@
 #include "common/base/json.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
-#include "coordinator/cli/frame/reporting.hpp"
 #include "coordinator/cli/operations/operation_exit_codes.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/operations/roll_parts.hpp"
@@ -136,7 +135,7 @@ std::vector<OptionSpec> with_roll_options(std::vector<OptionSpec> more) {
 
 CommandSpec plan_roll_spec() {
     return {.path = "plan roll",
-            .run = reporting<run_plan_roll>,
+            .run = run_plan_roll,
             .summary = "Show the batches of a rolling restart",
             .text =
                 "Shows each batch and why it is safe, and changes nothing. Brokers share a batch "
@@ -160,7 +159,7 @@ CommandSpec plan_roll_spec() {
 CommandSpec roll_spec() {
     return {
         .path = "roll",
-        .run = reporting<run_roll_command>,
+        .run = run_roll_command,
         .summary = "Perform a safe rolling restart",
         .text =
             "Restarts the nodes in batches while the cluster keeps serving clients. ZooKeeper "

@@ -4,6 +4,7 @@
 
 #include "common/base/text.hpp"
 #include "common/cluster/role_keys.hpp"
+#include "common/document/document.hpp"
 #include "common/document/listeners.hpp"
 #include "common/document/members.hpp"
 #include "common/document/migration.hpp"
@@ -93,11 +94,9 @@ std::vector<Role> scalable_roles(const document::Document& present,
     return {Role::controller, Role::kafka};
 }
 
-net::awaitable<std::vector<Notice>> ChartReplicas::look(PodKeeper& keeper,
-                                                        document::Document present,
-                                                        document::Document chart,
-                                                        ChartOrigin origin,
-                                                        const Platform::Coordinator& coordinator) {
+net::awaitable<std::vector<Notice>> ChartReplicas::look(
+    PodKeeper& keeper, document::Document present, document::Document chart,
+    document::Document wished, ChartOrigin origin, const Platform::Coordinator& coordinator) {
     std::vector<Notice> notices;
     std::optional<Role> differs;
     auto brokers = chart.kafka;
@@ -130,6 +129,14 @@ net::awaitable<std::vector<Notice>> ChartReplicas::look(PodKeeper& keeper,
         if (is_withdrawn(*active, chart)) {
             co_await coordinator.cancel(active->id);
         }
+        co_return notices;
+    }
+    // As with a file, a setting that is not confirmed holds back the scaling. Leaving combined mode
+    // has a code of its own, which is asked for first.
+    const bool leaves_combined_mode =
+        is_splitting(present) || (is_combined(present) && chart.controllers.replicas > 0);
+    if (is_pending_ && !leaves_combined_mode && document::check(wished).empty() &&
+        lacks_code(present, wished, origin, coordinator.book())) {
         co_return notices;
     }
     if (pools_differ) {

@@ -25,8 +25,10 @@ class ChartReplicas {
     explicit ChartReplicas(std::optional<TimeWindow> window) : window_(std::move(window)) {}
 
     // Called repeatedly once the cluster is bootstrapped. Returns what `health` should report.
+    // `wished` is the chart's configuration with the present nodes.
     boost::asio::awaitable<std::vector<Notice>> look(PodKeeper& keeper, document::Document present,
-                                                     document::Document chart, ChartOrigin origin,
+                                                     document::Document chart,
+                                                     document::Document wished, ChartOrigin origin,
                                                      const Platform::Coordinator& coordinator);
 
     // Whether the last look found a number that the cluster does not have yet.

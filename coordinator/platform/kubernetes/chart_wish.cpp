@@ -86,6 +86,15 @@ document::Document wish_for(const document::Document& present, document::Documen
     return at_rest(present, std::move(wanted));
 }
 
+bool lacks_code(const document::Document& present, const document::Document& wanted,
+                const ChartOrigin& origin, const OperationBook& book) {
+    const auto next = document::with_protocol_kept(present, wanted);
+    const ChartConsent consent(origin, book, OperationKind::apply,
+                               join(document::differences(present, next), "; "),
+                               foreseen_risks(compare_documents(present, next, {}, false)));
+    return consent.missing().has_value();
+}
+
 std::optional<Notice> judge_wish(const Result<Operation>& begun, const std::string& differences,
                                  WallTime now, const ChartConsent& consent) {
     constexpr const char* kTakeBack =

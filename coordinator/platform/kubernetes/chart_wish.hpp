@@ -51,6 +51,10 @@ class ChartWish {
 document::Document wish_for(const document::Document& present, document::Document wanted,
                             bool has_machine_racks);
 
+// Whether the configuration can be seen to need a code that the values do not have. Pure.
+bool lacks_code(const document::Document& present, const document::Document& wanted,
+                const ChartOrigin& origin, const OperationBook& book);
+
 // What is to be said while changes may not begin. A missing consent is asked for at once, so that
 // the change does not fail when the window opens. Pure.
 std::optional<Notice> wait_for(const std::optional<TimeWindow>& window,

@@ -230,7 +230,9 @@ TEST_F(ChartCodes, AreAskedForTogetherAndBeforeTheWindow) {
     const OperationBook book(journal_);
     EXPECT_TRUE(is_chart_accepted(notices, {}, wanted_, view_, origin_, book))
         << "a revocation in the same values must not wait for the window";
+    EXPECT_FALSE(lacks_code({}, wanted_, origin_, book));
     origin_.codes.pop_back();
+    EXPECT_TRUE(lacks_code({}, wanted_, origin_, book)) << "a scaling waits for the second code";
     EXPECT_FALSE(is_chart_accepted(notices, {}, wanted_, view_, origin_, book));
 }
 
