@@ -388,7 +388,9 @@ void Coordinator::attend_to_platform() {
                  [this](const document::Kafka& wanted, OperationRequest request) {
                      return scale_pools_for_chart(wanted, std::move(request));
                  },
-             .node_documents = [this] { return read_node_documents(); }}),
+             .node_documents = [this] { return read_node_documents(); },
+             .foresee =
+                 [this](OperationRequest wanted) { return foresee_for_chart(std::move(wanted)); }}),
         rethrow_failure);
 }
 

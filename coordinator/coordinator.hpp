@@ -123,6 +123,7 @@ class Coordinator {
                                                                     std::string name);
     boost::asio::awaitable<Result<Operation>> begin_for_chart(OperationRequest wanted,
                                                               std::string body = {});
+    boost::asio::awaitable<guard::Effects> foresee_for_chart(OperationRequest wanted);
     boost::asio::awaitable<Result<Operation>> scale_for_chart(Role role, int count,
                                                               OperationRequest request);
     boost::asio::awaitable<Result<Operation>> scale_pools_for_chart(const document::Kafka& wanted,

@@ -9,6 +9,7 @@
 #include "common/document/pools.hpp"
 #include "coordinator/coordinator.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/reconcile/gate/configuration_gate.hpp"
 
 namespace ballast::coordinator {
 
@@ -41,6 +42,11 @@ net::awaitable<Result<Operation>> Coordinator::begin_unasked(OperationRequest wa
     auto begun = co_await begin_operation(api_, std::move(wanted), Asker::cluster, std::move(body));
     co_return begun ? Result<Operation>(*std::move(begun))
                     : std::unexpected(to_error(begun.error()));
+}
+
+net::awaitable<guard::Effects> Coordinator::foresee_for_chart(OperationRequest wanted) {
+    const auto plan = co_await plan_change(api_, std::move(wanted), Asker::cluster);
+    co_return plan ? plan->effects : guard::Effects();
 }
 
 net::awaitable<Result<Operation>> Coordinator::scale_for_chart(Role role, int count,

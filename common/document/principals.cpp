@@ -108,6 +108,12 @@ bool has_authorizer(const Document& document) {
            (own != document.kafka.config.end() && !trim(own->second).empty());
 }
 
+bool allows_everyone_without_acl(const Document& document) {
+    const auto own = document.kafka.config.find("allow.everyone.if.no.acl.found");
+    return document.authorization.allow_everyone ||
+           (own != document.kafka.config.end() && to_lower(trim(own->second)) == "true");
+}
+
 std::optional<ConfigEntry> own_principal_builder(const Kafka& kafka, std::string_view listener) {
     constexpr std::string_view kDefault =
         "org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder";

@@ -52,6 +52,7 @@ bool accepts_foreign_certificates(const Document& document);
 bool accepts_tickets_or_tokens(const Document& document);
 
 bool has_authorizer(const Document& document);
+bool allows_everyone_without_acl(const Document& document);
 // The user's principal.builder.class for this listener, unless it is Kafka's default.
 std::optional<ConfigEntry> own_principal_builder(const Kafka& kafka, std::string_view listener);
 // Whether the listener gets Ballast's principal builder, which keeps clients from the names of

@@ -23,7 +23,6 @@ namespace net = boost::asio;
 struct MaintenanceCall {
     std::string host;
     bool ends = false;
-
     std::string operation;  // The caller only asks how this one is doing.
     OperationRequest request;
     std::vector<std::string> nodes;
@@ -32,10 +31,8 @@ struct MaintenanceCall {
 Result<MaintenanceCall> read_maintenance_call(const http::Request& request) {
     TRY(const auto root, parse_json(request.body));
     TRY(const auto body, api::read_request<api::MaintenanceRequest>(root));
-    MaintenanceCall call{.host = body.host,
-                         .ends = body.action == "end",
-
-                         .operation = *body.operation};
+    MaintenanceCall call{
+        .host = body.host, .ends = body.action == "end", .operation = *body.operation};
     TRY(call.request.consent, guard::read_consent(root));
     TRY(call.request.reason, read_reason(JsonView(root)));
     if (!is_host_name(call.host)) {
@@ -133,6 +130,7 @@ net::awaitable<Result<api::Maintenance>> end_without_operation(ApiParts& parts,
 net::awaitable<Result<api::Maintenance>> change_maintenance(ApiParts& parts, http::Request request,
                                                             bool is_host) {
     CO_TRY(auto call, read_maintenance_call(request));
+    CO_TRY_VOID(check_session_may(call.request, request.body));
     CO_TRY(call.nodes, co_await check_host(parts, request, call, is_host));
     call.request.by = is_host ? "host " + call.host : request.peer.name;
     const auto& book = std::as_const(parts.operations).book();

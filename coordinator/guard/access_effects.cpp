@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "common/document/principals.hpp"
 #include "coordinator/guard/acl_checks.hpp"
 #include "coordinator/guard/acl_rights.hpp"
 #include "coordinator/guard/acl_words.hpp"

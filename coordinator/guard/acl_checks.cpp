@@ -109,12 +109,6 @@ bool is_deny(const Acl& acl) {
     return acl_word(kafka::AclPart::permission, acl.permission) == "DENY";
 }
 
-bool allows_everyone_without_acl(const document::Document& document) {
-    const auto own = document.kafka.config.find("allow.everyone.if.no.acl.found");
-    return document.authorization.allow_everyone ||
-           (own != document.kafka.config.end() && to_lower(trim(own->second)) == "true");
-}
-
 std::string first_acl_warning(const Acl& acl) {
     const auto kind = kind_of(acl);
     const auto what = kind == "cluster"  ? std::string("the cluster")

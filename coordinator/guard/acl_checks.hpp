@@ -43,7 +43,6 @@ std::string unknown_user_warning(const std::string& principal, const document::D
 
 bool is_deny(const kafka::Acl& acl);
 bool is_prefixed(const kafka::Acl& acl);
-bool allows_everyone_without_acl(const document::Document& document);
 std::string first_acl_warning(const kafka::Acl& acl);
 
 }  // namespace ballast

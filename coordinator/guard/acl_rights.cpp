@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "common/document/principals.hpp"
 #include "coordinator/guard/acl_checks.hpp"
 
 namespace ballast::guard {

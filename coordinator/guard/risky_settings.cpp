@@ -101,6 +101,8 @@ constexpr auto kRiskySettings = std::to_array<RiskySetting>({
      "the group skips the existing records of partitions that it has not read yet"},
     {"errors.deadletterqueue.topic.name", "", clears,
      "records that the group gives up no longer go to a dead letter topic"},
+    {"errors.deadletterqueue.group.enable", "", turns_off,
+     "records that share groups give up no longer go to this dead letter topic"},
     {"errors.deadletterqueue.copy.record.enable", "", turns_off,
      "the dead letter topic gets only the headers that describe a record that the group gives up, "
      "without its key and value"},

@@ -43,9 +43,17 @@ std::string_view setting_warning(std::string_view key, std::string_view from, st
     if (key.ends_with("message.timestamp.type") && from == "LogAppendTime" && to != from) {
         return "with CreateTime, new records with old timestamps can expire at once";
     }
-    if ((key == "max.message.bytes" || key == "message.max.bytes") &&
-        parse_integer(to).value_or(0) < parse_integer(from).value_or(0)) {
+    if (parse_integer(to).value_or(0) >= parse_integer(from).value_or(0)) {
+        return "";
+    }
+    if (key == "max.message.bytes" || key == "message.max.bytes" ||
+        key.ends_with("max.decompressed.message.bytes")) {
         return "if the limit becomes lower, larger batches are rejected";
+    }
+    if (key.ends_with("message.timestamp.before.max.ms") ||
+        key.ends_with("message.timestamp.after.max.ms")) {
+        return "if the limit becomes lower, records whose timestamps are further from the broker's "
+               "time are rejected";
     }
     return "";
 }

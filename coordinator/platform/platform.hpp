@@ -83,6 +83,8 @@ class Platform {
         // The configurations on the volumes of the nodes that answer.
         std::function<boost::asio::awaitable<std::vector<document::Document>>()> node_documents =
             {};
+        // The effects that the gate would find in this change of the configuration.
+        std::function<boost::asio::awaitable<guard::Effects>(OperationRequest)> foresee = {};
     };
     // For as long as the event loop runs.
     virtual boost::asio::awaitable<void> attend(Coordinator coordinator) = 0;

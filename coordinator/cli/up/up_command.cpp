@@ -23,7 +23,6 @@ int run_up_command(const Reader& read, const ClusterChoice& /*choice*/, Terminal
                    .kafka_home = read.text("kafka-home").value_or(""),
                    .java_home = read.text("java-home").value_or(""),
                    .archive = !read.flag("no-archive"),
-
                    .timeout = read.duration("timeout"),
                    .against = read.integer("against").value_or(0),
                    .confirmed = read_consent(read),

@@ -10,6 +10,7 @@
 #include "common/document/listeners.hpp"
 #include "common/document/principals.hpp"
 #include "coordinator/plan/changes/security_change.hpp"
+#include "coordinator/plan/changes/super_users.hpp"
 
 namespace ballast::coordinator {
 
@@ -54,10 +55,16 @@ guard::Effects cut_off_effects(const document::Document& from, const document::D
 }
 
 bool ends_default_access(const document::Document& from, const document::Document& to) {
-    const auto denies = [](const document::Authorization& one) {
-        return one.is_on && !one.allow_everyone;
+    // The rules of another vendor's authorizer are unknown, so only the check of traffic judges it.
+    const auto denies = [](const document::Document& one) {
+        const auto own = one.kafka.config.find("authorizer.class.name");
+        const auto name = own == one.kafka.config.end() ? std::string_view() : trim(own->second);
+        const bool has_acls = one.authorization.is_on ||
+                              name == "kafka.security.authorizer.AclAuthorizer" ||
+                              name == "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
+        return has_acls && !allows_everyone_without_acl(one);
     };
-    return denies(to.authorization) && !denies(from.authorization);
+    return denies(to) && !denies(from);
 }
 
 guard::Effects denial_effects(const document::Document& from, const document::Document& to,
@@ -71,7 +78,7 @@ guard::Effects denial_effects(const document::Document& from, const document::Do
     if (allowed.empty() && (accepts_foreign_certificates(to) || accepts_tickets_or_tokens(to))) {
         users.insert("*");
     }
-    allowed.insert(to.authorization.super_users.begin(), to.authorization.super_users.end());
+    allowed.merge(super_users_of(to));
     auto listeners = document::further_listeners(to.kafka);
     listeners.push_back(document::clients_listener(to.kafka));
     const auto cut_off = cut_off_listeners(from, to);

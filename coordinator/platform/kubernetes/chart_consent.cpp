@@ -18,11 +18,13 @@ namespace ballast::coordinator {
 namespace {
 
 // Never returns a number below that of an operation of this kind, even if the journal has dropped
-// that operation: the newest number then stands in for it.
+// that operation: the newest number then stands in for it. The chart's own scaling does not,
+// because the settings that come with it need their code afterwards.
 std::uint64_t last_number_of(const OperationBook& book, OperationKind kind) {
     const auto& all = book.all();
     const auto newest = all.empty() ? 0 : all.back().number;
     auto expected = newest;
+    std::uint64_t stand_in = 0;
     for (const auto& operation : std::views::reverse(all)) {
         if (operation.number != expected) {
             break;
@@ -32,9 +34,12 @@ std::uint64_t last_number_of(const OperationBook& book, OperationKind kind) {
             (its == OperationKind::settings ? OperationKind::apply : its) == kind) {
             return operation.number;
         }
+        if (operation.parent.empty() && (operation.by != kByChart || its != OperationKind::scale)) {
+            stand_in = std::max(stand_in, operation.number);
+        }
         --expected;
     }
-    return expected == 0 ? 0 : newest;
+    return expected == 0 ? 0 : std::max(stand_in, expected);
 }
 
 }  // namespace

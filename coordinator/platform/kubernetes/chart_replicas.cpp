@@ -135,9 +135,14 @@ net::awaitable<std::vector<Notice>> ChartReplicas::look(
     // has a code of its own, which is asked for first.
     const bool leaves_combined_mode =
         is_splitting(present) || (is_combined(present) && chart.controllers.replicas > 0);
-    if (is_pending_ && !leaves_combined_mode && document::check(wished).empty() &&
-        lacks_code(present, wished, origin, coordinator.book())) {
-        co_return notices;
+    if (is_pending_ && !leaves_combined_mode) {
+        if (code_checks_.allows(origin.version + document::revision(present),
+                                SystemClock().steady())) {
+            lacks_code_ = co_await lacks_code(present, wished, origin, coordinator);
+        }
+        if (lacks_code_ && document::check(wished).empty()) {
+            co_return notices;
+        }
     }
     if (pools_differ) {
         co_await change_pools(present.kafka, brokers, origin, coordinator);

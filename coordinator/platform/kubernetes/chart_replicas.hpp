@@ -38,6 +38,8 @@ class ChartReplicas {
     bool is_pending_ = false;
     std::optional<TimeWindow> window_;
     RequestThrottle throttle_;
+    RequestThrottle code_checks_;
+    bool lacks_code_ = false;
     std::optional<Notice> notice_;  // the outcome of the last request
     std::string awaited_;           // the scaling for which the present values wait or waited
 

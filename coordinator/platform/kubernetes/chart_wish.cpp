@@ -86,13 +86,19 @@ document::Document wish_for(const document::Document& present, document::Documen
     return at_rest(present, std::move(wanted));
 }
 
-bool lacks_code(const document::Document& present, const document::Document& wanted,
-                const ChartOrigin& origin, const OperationBook& book) {
-    const auto next = document::with_protocol_kept(present, wanted);
-    const ChartConsent consent(origin, book, OperationKind::apply,
-                               join(document::differences(present, next), "; "),
-                               foreseen_risks(compare_documents(present, next, {}, false)));
-    return consent.missing().has_value();
+net::awaitable<bool> lacks_code(document::Document present, document::Document wanted,
+                                ChartOrigin origin, const Platform::Coordinator& coordinator) {
+    wanted = document::with_protocol_kept(present, std::move(wanted));
+    const auto differences = join(document::differences(present, wanted), "; ");
+    if (differences.empty()) {
+        co_return false;
+    }
+    const auto effects = co_await coordinator.foresee(apply_request(wanted, ""));
+    auto consent = ChartConsent(origin, coordinator.book(), OperationKind::apply, differences)
+                       .granted({})
+                       .consent;
+    consent.unavailable = true;
+    co_return !guard::unconfirmed(effects, consent).empty();
 }
 
 std::optional<Notice> judge_wish(const Result<Operation>& begun, const std::string& differences,

@@ -51,9 +51,11 @@ class ChartWish {
 document::Document wish_for(const document::Document& present, document::Document wanted,
                             bool has_machine_racks);
 
-// Whether the configuration can be seen to need a code that the values do not have. Pure.
-bool lacks_code(const document::Document& present, const document::Document& wanted,
-                const ChartOrigin& origin, const OperationBook& book);
+// Whether the gate would ask for a code for this configuration that the values do not have.
+// Downtime does not count, because more brokers may avoid it.
+boost::asio::awaitable<bool> lacks_code(document::Document present, document::Document wanted,
+                                        ChartOrigin origin,
+                                        const Platform::Coordinator& coordinator);
 
 // What is to be said while changes may not begin. A missing consent is asked for at once, so that
 // the change does not fail when the window opens. Pure.

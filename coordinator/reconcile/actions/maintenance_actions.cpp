@@ -101,7 +101,6 @@ std::vector<ActionRow> maintenance_actions() {
 Result<Prepared> prepare(const ActionContext& context, const api::MaintenanceRequest& request) {
     const auto& folder = context.cluster.folder;
     const auto& name = request.host;
-
     TRY(const auto host, read_host(folder, name));
     TRY(const auto members, read_members(folder));
     TRY_VOID(operator_agents(folder));

@@ -376,6 +376,8 @@ TEST_F(Session, CannotAcceptWhatOnlyTheCliMay) {
         ask.body = body;
         EXPECT_EQ(code_of(api.call("POST", "/v1/operations", ask)), "SESSION_NOT_ALLOWED") << body;
     }
+    ask.body = R"({"action":"start","host":"b","allow_unavailable":true})";
+    EXPECT_EQ(code_of(api.call("POST", "/v1/maintenance", ask)), "SESSION_NOT_ALLOWED");
     ask.body = R"({"kind":"drain","nodes":["kafka-0"]})";
     EXPECT_NE(code_of(api.call("POST", "/v1/operations", ask)), "SESSION_NOT_ALLOWED");
 }

@@ -32,6 +32,7 @@ TEST(Guard, ReadsValuesAsKafkaDoesAndDistrustsTheRest) {
           {"unclean.leader.election.enable", "false", " True ", true},
           {"unclean.leader.election.enable", "", "FALSE", false},
           {"remote.storage.enable", "true", "false", true},
+          {"errors.deadletterqueue.group.enable", "true", "false", true},
           {"errors.deadletterqueue.copy.record.enable", "true", "false", true},
           {"errors.deadletterqueue.copy.record.enable", "false", "true", false},
           {"max.message.bytes", "5", "x", false}}) {

@@ -62,5 +62,27 @@ TEST(ClientEffects, BeginningToDenyNamesThePrincipalsWithoutAnAcl) {
     EXPECT_TRUE(denial_effects(to, to, logins, {{"User:shop"}, {}}).empty());
 }
 
+TEST(ClientEffects, AnAuthorizerInTheBrokersSettingsDeniesToo) {
+    const auto from = with_two_listeners();
+    auto to = from;
+    to.kafka.config["authorizer.class.name"] = "com.example.Authorizer";
+    EXPECT_FALSE(ends_default_access(from, to));
+    to.kafka.config["authorizer.class.name"] =
+        "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
+    EXPECT_TRUE(ends_default_access(from, to));
+    auto open = to;
+    open.kafka.config["allow.everyone.if.no.acl.found"] = "TRUE";
+    EXPECT_FALSE(ends_default_access(from, open));
+    EXPECT_TRUE(ends_default_access(open, to));
+}
+
+TEST(ClientEffects, ASuperUserNeedsNoPrefix) {
+    const auto from = with_two_listeners();
+    auto to = denying_by_default(from);
+    to.authorization.super_users = {"billing"};
+    EXPECT_TRUE(
+        denial_effects(from, to, {.with_logins = {"secure"}}, {{"User:billing"}, {}}).empty());
+}
+
 }  // namespace
 }  // namespace ballast::coordinator

@@ -210,6 +210,16 @@ TEST_F(ChartCodes, CountOnceWhateverTheJournalForgets) {
     EXPECT_FALSE(is_refused());
 }
 
+TEST_F(ChartCodes, OutlastTheScalingInTheSameValues) {
+    record(OperationKind::roll);
+    record(OperationKind::roll);
+    journal_.erase(journal_.begin());
+    follow_advice();
+    record(OperationKind::scale);
+    journal_.back().by = kByChart;
+    EXPECT_FALSE(is_refused());
+}
+
 TEST_F(ChartCodes, ConfirmNoOtherChange) {
     follow_advice();
     wanted_.kafka.config["log.retention.hours"] = "2";
@@ -230,9 +240,7 @@ TEST_F(ChartCodes, AreAskedForTogetherAndBeforeTheWindow) {
     const OperationBook book(journal_);
     EXPECT_TRUE(is_chart_accepted(notices, {}, wanted_, view_, origin_, book))
         << "a revocation in the same values must not wait for the window";
-    EXPECT_FALSE(lacks_code({}, wanted_, origin_, book));
     origin_.codes.pop_back();
-    EXPECT_TRUE(lacks_code({}, wanted_, origin_, book)) << "a scaling waits for the second code";
     EXPECT_FALSE(is_chart_accepted(notices, {}, wanted_, view_, origin_, book));
 }
 
