@@ -1,4 +1,5 @@
-// librdkafka's handles with owners and its errors as ours. Only for .cpp files of this folder.
+// librdkafka's handles with owners and its errors as ours. Only for .cpp files of this folder
+// and for tests.
 #pragma once
 
 #include <librdkafka/rdkafka.h>

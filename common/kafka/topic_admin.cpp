@@ -14,15 +14,8 @@ namespace {
 using Queue = Handle<rd_kafka_queue_t, rd_kafka_queue_destroy>;
 using Event = Handle<rd_kafka_event_t, rd_kafka_event_destroy>;
 using Options = Handle<rd_kafka_AdminOptions_t, rd_kafka_AdminOptions_destroy>;
-using NewTopicHandle = Handle<rd_kafka_NewTopic_t, rd_kafka_NewTopic_destroy>;
 using Resource = Handle<rd_kafka_ConfigResource_t, rd_kafka_ConfigResource_destroy>;
-
-struct FreeMetadata {
-    void operator()(const rd_kafka_metadata_t* metadata) const {
-        rd_kafka_metadata_destroy(metadata);
-    }
-};
-using MetadataHandle = std::unique_ptr<const rd_kafka_metadata_t, FreeMetadata>;
+using MetadataHandle = Handle<const rd_kafka_metadata_t, rd_kafka_metadata_destroy>;
 
 std::vector<std::int32_t> to_ids(const std::int32_t* ids, int count) {
     return {ids, ids + count};
@@ -57,16 +50,11 @@ struct TopicAdmin::Impl {
     std::string at(const std::string& what) const { return what + " at " + bootstrap; }
     int timeout() const { return static_cast<int>(limit.count()); }
 
-    Result<Options> options(rd_kafka_admin_op_t operation) const {
-        Options made(rd_kafka_AdminOptions_new(client.get(), operation));
+    Result<Options> options() const {
+        Options made(rd_kafka_AdminOptions_new(client.get(), RD_KAFKA_ADMIN_OP_DESCRIBECONFIGS));
         ErrorText text{};
-        auto code = rd_kafka_AdminOptions_set_request_timeout(made.get(), timeout(), text.data(),
-                                                              text.size());
-        if (code == RD_KAFKA_RESP_ERR_NO_ERROR && operation != RD_KAFKA_ADMIN_OP_DESCRIBECONFIGS) {
-            // The broker answers before we give up, and says what it has not done yet.
-            code = rd_kafka_AdminOptions_set_operation_timeout(made.get(), timeout() * 2 / 3,
-                                                               text.data(), text.size());
-        }
+        const auto code = rd_kafka_AdminOptions_set_request_timeout(made.get(), timeout(),
+                                                                    text.data(), text.size());
         if (code != RD_KAFKA_RESP_ERR_NO_ERROR) {
             return kafka_error(code, text.data(), "setting the timeout");
         }
@@ -109,7 +97,7 @@ struct TopicAdmin::Impl {
     Result<void> add_config(TopicDescription& description) const {
         const auto& topic = description.topic.name;
         const auto what = at("reading the configuration of topic '" + topic + "'");
-        TRY(const auto wanted, options(RD_KAFKA_ADMIN_OP_DESCRIBECONFIGS));
+        TRY(const auto wanted, options());
         const Resource resource(
             rd_kafka_ConfigResource_new(RD_KAFKA_RESOURCE_TOPIC, topic.c_str()));
         rd_kafka_ConfigResource_t* list = resource.get();
@@ -155,38 +143,6 @@ TopicAdmin::TopicAdmin(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
 TopicAdmin::~TopicAdmin() = default;
 TopicAdmin::TopicAdmin(TopicAdmin&&) noexcept = default;
 TopicAdmin& TopicAdmin::operator=(TopicAdmin&&) noexcept = default;
-
-Result<void> TopicAdmin::create_topic(const NewTopic& topic) {
-    const auto what = impl_->at("creating topic '" + topic.name + "'");
-    ErrorText text{};
-    const NewTopicHandle made(rd_kafka_NewTopic_new(
-        topic.name.c_str(), topic.partitions, topic.replication_factor, text.data(), text.size()));
-    if (!made) {
-        return kafka_error(RD_KAFKA_RESP_ERR__INVALID_ARG, text.data(), what);
-    }
-    for (const auto& [key, value] : topic.config) {
-        rd_kafka_NewTopic_set_config(made.get(), key.c_str(), value.c_str());
-    }
-    // Without a broker the next request would wait for a controller to its end.
-    if (const auto there = read_topic(topic.name);
-        !there && there.error().kind == ErrorKind::unreachable) {
-        return std::unexpected(there.error());
-    }
-    TRY(const auto options, impl_->options(RD_KAFKA_ADMIN_OP_CREATETOPICS));
-    rd_kafka_NewTopic_t* list = made.get();
-    rd_kafka_CreateTopics(impl_->client.get(), &list, 1, options.get(), impl_->queue.get());
-    TRY(const auto event, impl_->answer(what));
-    std::size_t count = 0;
-    const auto* const* topics = rd_kafka_CreateTopics_result_topics(
-        rd_kafka_event_CreateTopics_result(event.get()), &count);
-    for (std::size_t i = 0; i < count; ++i) {
-        if (const auto code = rd_kafka_topic_result_error(topics[i]);
-            code != RD_KAFKA_RESP_ERR_NO_ERROR) {
-            return kafka_error(code, rd_kafka_topic_result_error_string(topics[i]), what);
-        }
-    }
-    return {};
-}
 
 Result<Topic> TopicAdmin::read_topic(const std::string& name) {
     const auto what = impl_->at("reading topic '" + name + "'");

@@ -4,7 +4,6 @@
 
 #include <chrono>
 #include <cstdint>
-#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -16,13 +15,6 @@
 
 namespace ballast::kafka {
 
-struct NewTopic {
-    std::string name;
-    int partitions = -1;          // -1: the broker's num.partitions
-    int replication_factor = -1;  // -1: the broker's default.replication.factor
-    std::map<std::string, std::string> config;
-};
-
 struct TopicDescription {
     Topic topic;
     std::optional<int> min_isr;  // min.insync.replicas in force
@@ -30,7 +22,8 @@ struct TopicDescription {
 };
 
 // Errors of all: unreachable (no broker answered), timed_out, refused (the broker said no; code is
-// Kafka's, e.g. TOPIC_ALREADY_EXISTS), not_found, invalid; messages are Kafka's with a next step.
+// Kafka's, e.g. TOPIC_AUTHORIZATION_FAILED), not_found, invalid; messages are Kafka's with a next
+// step.
 class TopicAdmin {
   public:
     // `bootstrap` like "127.10.2.1:9092,127.10.2.2:9092"; `limit` holds for each call.
@@ -40,7 +33,6 @@ class TopicAdmin {
     TopicAdmin(TopicAdmin&&) noexcept;
     TopicAdmin& operator=(TopicAdmin&&) noexcept;
 
-    Result<void> create_topic(const NewTopic& topic);
     // Partitions only, as one broker knows them: one request, cheap enough to repeat often.
     Result<Topic> read_topic(const std::string& name);
     Result<TopicDescription> describe_topic(const std::string& name);

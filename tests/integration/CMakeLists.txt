@@ -107,7 +107,7 @@ ballast_integration_test(streams_test SOURCES streams_test.cpp TIMEOUT 600 BESID
 ballast_integration_test(topics_known_test SOURCES topics_known_test.cpp TIMEOUT 600 BESIDE)
 ballast_integration_test(min_isr_test SOURCES min_isr_test.cpp TIMEOUT 600 BESIDE)
 ballast_integration_test(names_test SOURCES names_test.cpp support/named_nodes.cpp TIMEOUT 600 BESIDE)
-target_link_libraries(names_test PRIVATE ballast_http)
+target_link_libraries(names_test PRIVATE ballast_http PkgConfig::rdkafka)
 ballast_integration_test(next_start_test SOURCES next_start_test.cpp TIMEOUT 900)
 ballast_integration_test(apply_test SOURCES apply_test.cpp changes_test.cpp TIMEOUT 900
   ENVIRONMENT GTEST_FILTER=-*DoesEachChange*)

@@ -6,8 +6,8 @@
 
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
-#include "common/kafka/topic_admin.hpp"
 #include "tests/integration/support/named_nodes.hpp"
+#include "tests/integration/support/new_topic.hpp"
 #include "tests/integration/support/test_cluster.hpp"
 
 namespace ballast::test {
@@ -92,8 +92,8 @@ class Names : public ::testing::Test {
     static void expect_topic(const std::string& name) {
         Result<void> created;
         EXPECT_TRUE(eventually([&] {
-            auto admin = kafka::TopicAdmin::open(NamedNodes::host("kafka-0") + ":9092",
-                                                 std::chrono::seconds{5});
+            auto admin =
+                TopicCreator::open(NamedNodes::host("kafka-0") + ":9092", std::chrono::seconds{5});
             created = admin ? admin->create_topic({.name = name, .partitions = 1})
                             : std::unexpected(admin.error());
             return created || created.error().code == "TOPIC_ALREADY_EXISTS";

@@ -57,7 +57,7 @@ CALLS = [
      r"^(coordinator/guard/requests|common/kafka/(own_changes|client_quotas|create_partitions|scram_users))\.cpp$",
      "a change to Kafka needs an approval: see coordinator/guard"),
     (r"(common|agent|coordinator)/", r"[.>]create_topic\(|\brd_kafka_(Create|Delete|Alter|IncrementalAlter)[A-Z]",
-     r"^common/kafka/topic_admin\.cpp$", "only tests may change Kafka through librdkafka"),
+     None, "only tests may change Kafka through librdkafka"),
     (r"(coordinator|common/agent_api)/",
      r'(message|reason|problem|next_step)("\]\.asString\(\))?\.(starts_with|ends_with|contains|r?find)\(',
      r"^(" + "|".join(READS_MESSAGES) + r")\.cpp$", "decide by a code or a member, not by wording"),

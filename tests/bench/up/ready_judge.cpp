@@ -9,7 +9,7 @@
 #include <utility>
 
 #include "common/kafka/producer.hpp"
-#include "common/kafka/topic_admin.hpp"
+#include "tests/integration/support/new_topic.hpp"
 
 namespace {
 
@@ -17,7 +17,7 @@ using namespace ballast;
 using namespace std::chrono_literals;
 
 // Succeeds if the topic exists afterwards.
-Result<void> create_topic(kafka::TopicAdmin& admin, const char* name, const char* min_isr) {
+Result<void> create_topic(test::TopicCreator& admin, const char* name, const char* min_isr) {
     auto created = admin.create_topic({.name = name,
                                        .partitions = 1,
                                        .replication_factor = 3,
@@ -34,7 +34,7 @@ int main(int argc, char** argv) {
     }
     bool acknowledged = false;
     std::string last_error = "no delivery was reported";
-    auto admin = kafka::TopicAdmin::open(argv[1], 2s);
+    auto admin = test::TopicCreator::open(argv[1], 2s);
     auto producer = kafka::Producer::open({.bootstrap = argv[1], .topic = argv[2]},
                                           [&](const kafka::Delivery& delivery) {
                                               acknowledged |= delivery.error.empty();

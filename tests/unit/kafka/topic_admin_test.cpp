@@ -27,14 +27,5 @@ TEST(TopicAdmin, RefusesWhatIsNoBootstrapList) {
     EXPECT_EQ(TopicAdmin::open("", 1s).error().kind, ErrorKind::invalid);
 }
 
-TEST(TopicAdmin, RefusesATopicThatCannotBe) {
-    auto admin = TopicAdmin::open("127.0.0.1:1", 1s);
-    ASSERT_TRUE(admin);
-    const auto created =
-        admin->create_topic({.name = "t", .partitions = -2, .replication_factor = 1, .config = {}});
-    ASSERT_FALSE(created);
-    EXPECT_EQ(created.error().kind, ErrorKind::invalid);
-}
-
 }  // namespace
 }  // namespace ballast::kafka
