@@ -52,8 +52,6 @@ std::unique_ptr<Stream> make_tls_stream(boost::asio::ip::tcp::socket socket, tls
 // Close-on-exec (Asio does not set it) and no delay of small writes.
 void set_socket_options(boost::asio::ip::tcp::socket& socket);
 
-bool is_closed_by_peer(int socket);
-
 // Of a peer; one of IPv4 that came to a listener of both families in its usual form.
 std::string address_of(const boost::asio::ip::tcp::endpoint& peer);
 
