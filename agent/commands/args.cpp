@@ -96,29 +96,22 @@ std::expected<AgentVerb, int> parse_arguments(int argc, char** argv) {
     command->add_option("--address", archive.address, "an unused loopback address")->required();
     command->callback([&] { verb = archive; });
 
+    const auto add_reader = [&](auto& read, const char* subcommand, const char* what) {
+        auto* const reader = app.add_subcommand(subcommand, what);
+        reader->add_option("--node-dir", read.node_dir, "the node's directory")->required();
+        for (const std::string name : {"since", "grep", "level", "tail"}) {
+            reader->add_option_function<std::string>(
+                "--" + name, [&read, name](const std::string& value) { read.query[name] = value; },
+                fmt::format("as in `ballast {}`", subcommand));
+        }
+        reader->add_option("--output", read.output, "text or json")
+            ->check(CLI::IsMember({"text", "json"}));
+        reader->callback([&verb, &read] { verb = read; });
+    };
     LogsVerb logs;
-    command = app.add_subcommand("logs", "print a node's log from its log files");
-    command->add_option("--node-dir", logs.node_dir, "the node's directory")->required();
-    for (const std::string name : {"since", "grep", "level", "tail"}) {
-        command->add_option_function<std::string>(
-            "--" + name, [&logs, name](const std::string& value) { logs.query[name] = value; },
-            "as in `ballast logs`");
-    }
-    command->add_option("--output", logs.output, "text or json")
-        ->check(CLI::IsMember({"text", "json"}));
-    command->callback([&] { verb = logs; });
-
+    add_reader(logs, "logs", "print a node's log from its log files");
     EventsVerb events;
-    command = app.add_subcommand("events", "print a node's events from its event files");
-    command->add_option("--node-dir", events.node_dir, "the node's directory")->required();
-    for (const std::string name : {"since", "grep", "level", "tail"}) {
-        command->add_option_function<std::string>(
-            "--" + name, [&events, name](const std::string& value) { events.query[name] = value; },
-            "as in `ballast events`");
-    }
-    command->add_option("--output", events.output, "text or json")
-        ->check(CLI::IsMember({"text", "json"}));
-    command->callback([&] { verb = events; });
+    add_reader(events, "events", "print a node's events from its event files");
 
     ProbeVerb probe;
     command = app.add_subcommand(

@@ -9,6 +9,7 @@
 #include "agent/config/listener_security.hpp"
 #include "agent/config/remote_index.hpp"
 #include "agent/config/zookeeper_security.hpp"
+#include "common/base/collect.hpp"
 #include "common/base/properties.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/ports.hpp"
@@ -28,10 +29,8 @@ namespace {
 
 std::string zookeeper_connect(const document::Document& document, const NodeIdentity& identity) {
     const auto port = document.security.zookeeper_tls ? ports::kZooKeeperTls : ports::kZooKeeper;
-    std::vector<std::string> servers;
-    for (const auto& peer : identity.zookeepers) {
-        servers.push_back(with_port(peer.address, port));
-    }
+    const auto servers = to_vector(identity.zookeepers,
+                                   [&](const auto& peer) { return with_port(peer.address, port); });
     return join(servers, ",");
 }
 
@@ -85,10 +84,9 @@ void add_zookeeper(const document::Document& document, const NodeIdentity& ident
 void add_controllers(const document::Security& security, const NodeIdentity& identity,
                      Properties& out) {
     const auto open = controller_listeners(security);
-    std::vector<std::string> controllers;
-    for (const auto& controller : identity.quorum.controllers) {
-        controllers.push_back(with_port(controller.address, open.front().port));
-    }
+    const auto controllers = to_vector(identity.quorum.controllers, [&](const auto& controller) {
+        return with_port(controller.address, open.front().port);
+    });
     out["controller.quorum.bootstrap.servers"] = join(controllers, ",");
     auto& names = out["controller.listener.names"];
     for (const auto& listener : open) {
@@ -97,11 +95,9 @@ void add_controllers(const document::Security& security, const NodeIdentity& ide
 }
 
 std::string controller_endpoints(const document::Security& security, const std::string& address) {
-    std::vector<std::string> endpoints;
-    for (const auto& listener : controller_listeners(security)) {
-        endpoints.push_back(
-            fmt::format("{}://{}", listener.name, with_port(address, listener.port)));
-    }
+    const auto endpoints = to_vector(controller_listeners(security), [&](const auto& listener) {
+        return fmt::format("{}://{}", listener.name, with_port(address, listener.port));
+    });
     return join(endpoints, ",");
 }
 

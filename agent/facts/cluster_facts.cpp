@@ -8,6 +8,7 @@
 #include "agent/facts/partition_states.hpp"
 #include "agent/relay/zookeeper_login.hpp"
 #include "common/base/clock.hpp"
+#include "common/base/collect.hpp"
 #include "common/base/time_left.hpp"
 #include "common/kafka/canary_topic_name.hpp"
 
@@ -53,10 +54,7 @@ net::awaitable<Result<std::vector<NamedPartition>>> partitions_of(zookeeper::Ses
         co_return found;
     }
     CO_TRY(const auto deleted, co_await session.children("/admin/delete_topics", time_left(until)));
-    std::vector<std::string> paths;
-    for (const auto& topic : *topics) {
-        paths.push_back("/brokers/topics/" + topic);
-    }
+    auto paths = to_vector(*topics, [&](const auto& topic) { return "/brokers/topics/" + topic; });
     CO_TRY(const auto assignments, co_await session.get_all(std::move(paths), time_left(until)));
     for (std::size_t i = 0; i < assignments.size(); ++i) {
         if (!assignments[i] ||
@@ -108,10 +106,7 @@ net::awaitable<Result<void>> ask_replicas(zookeeper::Session& session, int broke
                   [](const auto& one) { return kafka::is_canary_partition(name_of(one)); });
     facts.replicas = partitions.size();
     std::erase_if(partitions, [&](const auto& one) { return logs.contains(name_of(one)); });
-    std::vector<std::string> paths;
-    for (const auto& one : partitions) {
-        paths.push_back(path_of(one) + "/state");
-    }
+    auto paths = to_vector(partitions, [&](const auto& one) { return path_of(one) + "/state"; });
     CO_TRY(const auto states, co_await session.get_all(std::move(paths), time_left(until)));
     std::uint64_t in_sync = 0;
     std::vector<std::string> names;
@@ -173,10 +168,8 @@ net::awaitable<Result<std::vector<std::string>>> broker_addresses(NodeIdentity i
                                                                   milliseconds limit) {
     CO_TRY(auto session, co_await open_session(identity, limit));
     CO_TRY(auto ids, co_await session.children("/brokers/ids", limit));
-    std::vector<std::string> paths;
-    for (const auto& id : ids.value_or(std::vector<std::string>())) {
-        paths.push_back("/brokers/ids/" + id);
-    }
+    auto paths = to_vector(ids.value_or(std::vector<std::string>()),
+                           [&](const auto& id) { return "/brokers/ids/" + id; });
     CO_TRY(const auto registrations, co_await session.get_all(std::move(paths), limit));
     std::vector<std::string> addresses;
     for (const auto& registration : registrations) {

@@ -8,6 +8,7 @@
 #include "agent/relay/broker_login.hpp"
 #include "agent/relay/zookeeper_login.hpp"
 #include "common/base/clock.hpp"
+#include "common/base/collect.hpp"
 #include "common/base/time_left.hpp"
 #include "common/kafka/metadata.hpp"
 
@@ -28,10 +29,7 @@ net::awaitable<Result<AwaitedTopics>> list_topics(zookeeper::Session& session, S
     if (!topics) {
         co_return awaited;
     }
-    std::vector<std::string> paths;
-    for (const auto& topic : *topics) {
-        paths.push_back(partitions_of(topic));
-    }
+    auto paths = to_vector(*topics, partitions_of);
     CO_TRY(const auto partitions, co_await session.get_all(std::move(paths), time_left(until)));
     for (std::size_t i = 0; i < partitions.size(); ++i) {
         if (partitions[i]) {
@@ -47,10 +45,9 @@ net::awaitable<Result<bool>> was_led(zookeeper::Session& session, std::string to
                                      SteadyTime until) {
     const auto folder = partitions_of(topic);
     CO_TRY(const auto partitions, co_await session.children(folder, time_left(until)));
-    std::vector<std::string> paths;
-    for (const auto& partition : partitions.value_or(std::vector<std::string>())) {
-        paths.push_back(folder + "/" + partition + "/state");
-    }
+    auto paths =
+        to_vector(partitions.value_or(std::vector<std::string>()),
+                  [&](const auto& partition) { return folder + "/" + partition + "/state"; });
     CO_TRY(const auto states, co_await session.get_all(std::move(paths), time_left(until)));
     co_return std::ranges::any_of(states, [](const auto& state) { return state.has_value(); });
 }

@@ -14,6 +14,7 @@
 #include "agent/jmx/perf_data.hpp"
 #include "agent/jmx/rmi_stub.hpp"
 #include "agent/jmx/to_value.hpp"
+#include "common/base/collect.hpp"
 #include "common/net/deadline.hpp"
 
 namespace ballast::agent::jmx {
@@ -295,11 +296,8 @@ net::awaitable<Result<std::vector<std::string>>> JmxClient::domains(Limit limit)
     co_return co_await impl_->ask<std::vector<std::string>>(
         [](const ObjectId& connection) { return Call{.bytes = domains_call(connection)}; },
         [](const JavaGraph& graph, Ref list) -> Result<std::vector<std::string>> {
-            std::vector<std::string> out;
-            for (const Slot& domain : graph.elements(list)) {
-                out.push_back(graph.text(domain.reference()));
-            }
-            return out;
+            return to_vector(graph.elements(list),
+                             [&](const Slot& domain) { return graph.text(domain.reference()); });
         },
         limit);
 }

@@ -6,6 +6,7 @@
 #include <array>
 #include <utility>
 
+#include "common/base/collect.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "common/base/utf8.hpp"
@@ -215,11 +216,8 @@ Result<std::vector<VaultIssuer>> read_vault_issuers(const Json::Value& answer) {
                                 "that have expired",
                                 ids.size(), kMostIssuers));
     }
-    std::vector<VaultIssuer> issuers;
-    for (const auto& id : ids) {
-        issuers.push_back({.id = id, .has_key = listed_key(id)});
-    }
-    return issuers;
+    return to_vector(
+        ids, [&](const auto& id) { return VaultIssuer{.id = id, .has_key = listed_key(id)}; });
 }
 
 Result<void> read_vault_issuer(const Json::Value& answer, VaultIssuer& issuer) {

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "common/base/build_info.hpp"
+#include "common/base/collect.hpp"
 #include "common/base/text.hpp"
 
 namespace ballast {
@@ -13,11 +14,8 @@ std::string_view version() {
 }
 
 std::vector<std::int64_t> version_numbers(std::string_view version) {
-    std::vector<std::int64_t> numbers;
-    for (const auto part : split(version, '.')) {
-        numbers.push_back(parse_integer(part).value_or(0));
-    }
-    return numbers;
+    return to_vector(split(version, '.'),
+                     [&](const auto part) { return parse_integer(part).value_or(0); });
 }
 
 bool is_newer_version(std::string_view one, std::string_view other) {

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <set>
 
+#include "common/base/collect.hpp"
 #include "common/base/version.hpp"
 #include "common/document/checks.hpp"
 #include "common/document/document.hpp"
@@ -95,11 +96,7 @@ std::string to_string(const Change& change) {
 }
 
 std::vector<std::string> differences(const Document& from, const Document& to) {
-    std::vector<std::string> lines;
-    for (const auto& change : changes(from, to)) {
-        lines.push_back(to_string(change));
-    }
-    return lines;
+    return to_vector(changes(from, to), [&](const auto& change) { return to_string(change); });
 }
 
 std::vector<Problem> forbidden_changes(const Document& from, const Document& to,

@@ -7,6 +7,7 @@
 
 #include <tuple>
 #include "common/base/alphanumeric.hpp"
+#include "common/base/collect.hpp"
 #include "common/base/parse_number.hpp"
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
@@ -100,10 +101,7 @@ FlowMap entry_of(const DeclaredQuota& quota) {
 }
 
 FlowMap entry_of(const DeclaredUser& user) {
-    std::vector<std::string> acls;
-    for (const auto& acl : user.acls) {
-        acls.push_back(entry_of(acl).str());
-    }
+    const auto acls = to_vector(user.acls, [&](const auto& acl) { return entry_of(acl).str(); });
     return FlowMap()
         .text("name", user.name)
         .text("authentication", user.authentication)
