@@ -3,6 +3,7 @@
 #include <poll.h>
 #include <boost/asio/ssl.hpp>
 #include <boost/asio/write.hpp>
+#include <boost/utility/base_from_member.hpp>
 
 #include "common/http/stream.hpp"
 #include "common/net/address.hpp"
@@ -28,7 +29,8 @@ Error tls_error(const boost::system::error_code& code) {
 template <class Socket>
 class SocketStream : public Stream {
   public:
-    explicit SocketStream(Socket stream) : stream_(std::move(stream)) {}
+    explicit SocketStream(tcp::socket socket, auto&... context)
+        : stream_(std::move(socket), context...) {}
 
     net::awaitable<Result<std::size_t>> read_some(std::span<char> into, Limit limit) override {
         return with_deadline(read(into), limit);
@@ -44,7 +46,8 @@ class SocketStream : public Stream {
     }
 
     bool has_hung_up() override {
-        pollfd state{.fd = stream_.lowest_layer().native_handle(), .events = POLLRDHUP, .revents = 0};
+        pollfd state{
+            .fd = stream_.lowest_layer().native_handle(), .events = POLLRDHUP, .revents = 0};
         return ::poll(&state, 1, 0) > 0;
     }
 
@@ -99,10 +102,13 @@ class TcpStream final : public SocketStream<tcp::socket> {
 };
 
 // The context is a base, so that it outlives the stream that was made from it.
-class TlsStream final : private tls::Context, public SocketStream<ssl::stream<tcp::socket>> {
+class TlsStream final : private boost::base_from_member<tls::Context>,
+                        public SocketStream<ssl::stream<tcp::socket>> {
   public:
     TlsStream(tcp::socket socket, tls::Context context, Side side, const std::string& host)
-        : tls::Context(std::move(context)), SocketStream({std::move(socket), **this}), side_(side) {
+        : base_from_member(std::move(context)),
+          SocketStream(std::move(socket), *member),
+          side_(side) {
         if (side == Side::client) {
             stream_.set_verify_callback([host](bool is_trusted, ssl::verify_context& chain) {
                 const bool is_valid = ssl::host_name_verification(host)(is_trusted, chain);
