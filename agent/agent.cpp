@@ -214,8 +214,7 @@ PreparationInputs Agent::preparation() const {
     return {.folders = in_.folders,
             .identity = in_.identity,
             .environment = in_.environment,
-            .variables_unknown = in_.variables_unknown,
-            .more_options = {}};
+            .variables_unknown = in_.variables_unknown};
 }
 
 // Only once the node knows what there is, so that nobody is answered out of ignorance.
@@ -228,10 +227,8 @@ bool Agent::serve() {
     tell({.at = clock_.wall(),
           .kind = EventKind::agent,
           .state = std::string(to_string(node_.state())),
-          .code = {},
           .message = fmt::format("agent {} is managing the node as process {}", in_.versions.agent,
-                                 getpid()),
-          .by = {}});
+                                 getpid())});
     init_.send(init::AgentUp{});
     return true;
 }

@@ -69,8 +69,7 @@ void Agent::tell_action(const std::string& code, const std::string& what) {
           .kind = EventKind::action,
           .state = std::string(to_string(node_.state())),
           .code = code,
-          .message = what,
-          .by = {}});
+          .message = what});
 }
 
 ProbeInput Agent::probes(const NodeReport& report) const {
@@ -104,8 +103,7 @@ void Agent::look_back() {
               .state = std::string(to_string(node_.state())),
               .code = kAgentDied,
               .message = "the previous agent exited unexpectedly; the JVM was not affected; see "
-                         "run/agent.log for its last messages",
-              .by = {}});
+                         "run/agent.log for its last messages"});
     }
 }
 

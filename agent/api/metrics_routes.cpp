@@ -49,9 +49,7 @@ net::awaitable<http::Response> get_metrics(ApiParts& parts, http::Request reques
         body.families = collected.families;
     }
     http::Response response{.status = 200,
-                            .content_type = std::string(metrics::content_type(body.format)),
-                            .body = {},
-                            .headers = {}};
+                            .content_type = std::string(metrics::content_type(body.format))};
     if (body.gzip) {
         response.headers.emplace_back("Content-Encoding", "gzip");
     }

@@ -10,8 +10,7 @@ net::awaitable<http::Response> answer(ApiParts& parts, Judge judge, http::Reques
     const auto verdict = judge(parts.probes());
     co_return http::Response{.status = verdict.ok() ? 200 : 503,
                              .content_type = "text/plain; charset=utf-8",
-                             .body = verdict.text(request.query.contains("verbose")),
-                             .headers = {}};
+                             .body = verdict.text(request.query.contains("verbose"))};
 }
 
 http::Handler answer_with(ApiParts& parts, Judge judge) {

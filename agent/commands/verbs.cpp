@@ -161,9 +161,7 @@ Result<std::string> shown_command(const document::Document& document, const Node
              .memory_limit = memory_limit(),
              .default_heap = default_heap(document, identity, paths, read_host_memory()),
              .processors = static_cast<int>(std::thread::hardware_concurrency()),
-             .environment = own_environment(),
-             .archive = {},
-             .more_options = {}}));
+             .environment = own_environment()}));
     std::string out;
     for (const auto& word : command.argv) {
         out += document::without_secret(word) + "\n";

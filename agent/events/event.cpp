@@ -33,7 +33,6 @@ LogEntry to_entry(const NodeEvent& event) {
                    .level = level_of(event),
                    .logger = "ballast",
                    .message = std::string(utf8_prefix(valid_utf8(event.message), kLongestMessage)),
-                   .stack = {},
                    .fields = {{"kind", std::string(to_string(event.kind))}}};
     for (const auto& [key, value] :
          {std::pair{"state", &event.state}, {"code", &event.code}, {"by", &event.by}}) {

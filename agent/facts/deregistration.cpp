@@ -88,10 +88,8 @@ DeadBroker dead_broker(NodeIdentity identity, std::string_view server_properties
         const auto at = properties.find(key);
         return at == properties.end() ? std::string_view() : trim(at->second);
     };
-    DeadBroker broker{.identity = std::move(identity),
-                      .endpoints = {},
-                      .session_timeout = kDefaultSessionTimeout,
-                      .ended = ended};
+    DeadBroker broker{
+        .identity = std::move(identity), .session_timeout = kDefaultSessionTimeout, .ended = ended};
     for (const auto endpoint : split(value("advertised.listeners"), ',')) {
         broker.endpoints.emplace_back(trim(endpoint));
     }

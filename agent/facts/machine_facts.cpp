@@ -57,12 +57,9 @@ std::int64_t heap_of(const MachineInputs& inputs, std::int64_t limit) {
     const auto command = build_jvm_command({.document = &inputs.document,
                                             .identity = &inputs.identity,
                                             .paths = inputs.paths,
-                                            .jars = {},
                                             .memory_limit = limit,
                                             .default_heap = heap,
-                                            .environment = inputs.environment,
-                                            .archive = {},
-                                            .more_options = {}});
+                                            .environment = inputs.environment});
     return command ? command->heap_bytes : 0;
 }
 

@@ -72,10 +72,10 @@ std::optional<ProcessSample> sample_process(pid_t pid, bool look_at_threads) {
     if (fields.size() <= kUserTime + 1) {
         return std::nullopt;
     }
-    ProcessSample sample{.process = *identity,
-                         .stopped = fields[0] == "T" || fields[0] == "t",
-                         .cpu_ticks = count_of(fields[kUserTime]) + count_of(fields[kUserTime + 1]),
-                         .disk_waiters = {}};
+    ProcessSample sample{
+        .process = *identity,
+        .stopped = fields[0] == "T" || fields[0] == "t",
+        .cpu_ticks = count_of(fields[kUserTime]) + count_of(fields[kUserTime + 1])};
     if (look_at_threads) {
         sample.disk_waiters = find_disk_waiters(folder);
     }

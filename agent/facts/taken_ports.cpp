@@ -48,10 +48,7 @@ std::vector<TakenPort> find_taken_ports(const std::string& address,
         if (!place || !is_taken(*place)) {
             continue;
         }
-        TakenPort found{.address = where,
-                        .port = port,
-                        .purpose = std::string(purpose),
-                        .holder = std::nullopt};
+        TakenPort found{.address = where, .port = port, .purpose = std::string(purpose)};
         if (const auto pid = find_socket_owner(*place)) {
             found.holder = look_at_process(*pid, config_folder);
         } else if (!stays_taken(*place)) {

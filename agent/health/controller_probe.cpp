@@ -62,7 +62,6 @@ Readiness judge_controller(const kafka::ClusterDescription& controllers, bool le
     }
     return {.serving = true,
             .registered = true,
-            .code = {},
             .reason = controllers.controller_id == target.id
                           ? fmt::format("controller {} is the quorum leader", target.id)
                           : fmt::format("following controller {}", controllers.controller_id)};

@@ -78,7 +78,6 @@ Readiness judge_kafka(const kafka::Metadata& metadata, const ProbeTarget& target
     }
     return {.serving = true,
             .registered = true,
-            .code = {},
             .reason = fmt::format("serving clients on {} as broker {}",
                                   with_port(target.address, target.port), target.id)};
 }

@@ -34,7 +34,6 @@ Readiness judge_zookeeper(const zookeeper::ServerStatus& status, const ProbeTarg
     return {
         .serving = true,
         .registered = true,
-        .code = {},
         .reason = fmt::format("serving clients on {} as {}", with_port(target.address, target.port),
                               zookeeper::to_string(status.mode))};
 }

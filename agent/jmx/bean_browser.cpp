@@ -67,10 +67,8 @@ net::awaitable<Result<ShownBean>> describe(JmxClient& client, const BeanInstance
     }
     CO_TRY(auto readings, co_await client.read({request}, deadline.left(), kBudget));
     auto& values = readings.front().attributes;
-    ShownBean shown{.name = bean.name,
-                    .class_name = info.class_name,
-                    .description = info.description,
-                    .attributes = {}};
+    ShownBean shown{
+        .name = bean.name, .class_name = info.class_name, .description = info.description};
     for (const auto& attribute : wanted) {
         Result<Value> value = fail(ErrorKind::refused, "the attribute is write-only");
         const auto found = std::ranges::find(values, attribute.name, &Attribute::name);
@@ -102,10 +100,8 @@ net::awaitable<Result<void>> read_values(JmxClient& client, std::vector<ShownBea
             co_return std::unexpected(in_context(*error, beans[i].name.text));
         }
         for (auto& [name, description, value] : readings[i].attributes) {
-            beans[i].attributes.push_back({.name = std::move(name),
-                                           .type = {},
-                                           .description = {},
-                                           .value = std::move(value)});
+            beans[i].attributes.push_back(
+                {.name = std::move(name), .type = {}, .value = std::move(value)});
         }
     }
     std::erase_if(beans, [](const ShownBean& bean) { return bean.attributes.empty(); });
@@ -132,10 +128,8 @@ net::awaitable<Result<BeanPage>> browse(JmxClient& client, const Clock& clock,
         co_return page;
     }
     for (auto& bean : beans) {
-        page.beans.push_back({.name = std::move(bean.name),
-                              .class_name = std::move(bean.class_name),
-                              .description = {},
-                              .attributes = {}});
+        page.beans.push_back(
+            {.name = std::move(bean.name), .class_name = std::move(bean.class_name)});
     }
     if (!question.attributes.empty()) {
         CO_TRY_VOID(co_await read_values(client, page.beans, question.attributes, deadline));

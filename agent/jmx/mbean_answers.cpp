@@ -125,7 +125,6 @@ Result<std::vector<Attribute>> attributes(const JavaGraph& graph, Ref list) {
     for (const Ref ref : elements_of(graph.annotation(list, kList))) {
         if (graph.is_a(ref, "javax.management.Attribute")) {
             out.push_back({.name = text_field(graph, ref, "name"),
-                           .description = std::nullopt,
                            .value = to_value(graph, graph.reference(ref, "value"))});
         }
     }

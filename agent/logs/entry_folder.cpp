@@ -19,8 +19,7 @@ std::optional<LogEntry> EntryFolder::line(std::string_view text, WallTime now) {
         return start({.time = now,
                       .level = native_level(text),
                       .logger = stream_,
-                      .message = std::string(text),
-                      .stack = {}},
+                      .message = std::string(text)},
                      true);
     }
     in_stack_ = in_stack_ || stack;

@@ -101,8 +101,7 @@ std::optional<LogEntry> parse_head(std::string_view line) {
                     .logger = std::string(logger_on.substr(0, separator)),
                     .message = separator + 3 > logger_on.size()
                                    ? std::string()
-                                   : std::string(logger_on.substr(separator + 3)),
-                    .stack = {}};
+                                   : std::string(logger_on.substr(separator + 3))};
 }
 
 bool is_stack_line(std::string_view line) {

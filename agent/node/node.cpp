@@ -124,8 +124,7 @@ void Node::settle() {
         apply(Event::exited_hold, *journal_.held);
     } else if (const auto left = policy_.remaining(ports_.clock->steady()); left.count() > 0) {
         apply(Event::exited_retry, {.code = journal_.last_end_code,
-                                    .reason = "still waiting for the restart backoff to end",
-                                    .next_step = {}});
+                                    .reason = "still waiting for the restart backoff to end"});
         wait(left);
     } else {
         apply(Event::start_wanted);
@@ -294,8 +293,7 @@ void Node::on_jvm_exited(const JvmExit& exit, const ExitVerdict& verdict) {
         apply(Event::exited,
               {.code = told.code,
                .reason = fmt::format("stopped: {}{}", to_string(told),
-                                     told.clean.value_or(true) ? "" : ", unclean shutdown"),
-               .next_step = {}});
+                                     told.clean.value_or(true) ? "" : ", unclean shutdown")});
     } else {
         unplanned_end(told, verdict);
     }
@@ -457,12 +455,10 @@ void Node::stop(const StopOrder& order) {
     stop_ = {.served = served_ || health_.started(),
              .asked = ports_.clock->steady(),
              .force_after = order.force_after};
-    const bool moved =
-        apply(Event::stop_wanted,
-              {.code = {},
-               .reason = order.reason.empty() ? std::string() : "stopping: " + order.reason,
-               .next_step = {}},
-              order.by);
+    const bool moved = apply(
+        Event::stop_wanted,
+        {.code = {}, .reason = order.reason.empty() ? std::string() : "stopping: " + order.reason},
+        order.by);
     if (!moved && state_ == State::stopped) {
         settle();
     }

@@ -30,8 +30,7 @@ void Node::record(const Command& command, const std::string& by) {
                   .verb = std::string(to_string(command.verb)),
                   .digest = digest(command),
                   .by = by,
-                  .incarnation = incarnation(),
-                  .message = {}});
+                  .incarnation = incarnation()});
     journal_.epoch = std::max(journal_.epoch, command.epoch.value_or(0));
     switch (command.verb) {
         case Verb::start:

@@ -21,8 +21,7 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
         .step = StartStep::act,
         .finding = {.code = std::string(kCode),
                     .reason = "removing the file 'initialize': the ensemble is already "
-                              "bootstrapped, and the file would let this server vote without data",
-                    .next_step = {}},
+                              "bootstrapped, and the file would let this server vote without data"},
         .look_again = std::chrono::seconds{1},
         .action = RemoveInitialize{}};
 }

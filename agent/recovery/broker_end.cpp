@@ -38,10 +38,9 @@ std::optional<ExitVerdict> restart_if_refused(const ExitFacts& facts, std::strin
                                               std::initializer_list<std::string_view> refusals) {
     for (const auto refusal : refusals) {
         if (const auto* entry = startup_failure_saying(facts, refusal)) {
-            return ExitVerdict{.after = AfterExit::restart,
-                               .finding = {.code = std::string(code),
-                                           .reason = sentence_with(*entry, refusal),
-                                           .next_step = {}}};
+            return ExitVerdict{
+                .after = AfterExit::restart,
+                .finding = {.code = std::string(code), .reason = sentence_with(*entry, refusal)}};
         }
     }
     return std::nullopt;

@@ -46,8 +46,7 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
                     .next_step = fmt::format(
                         "mount the correct volumes on {} and {}; do not edit meta.properties", name,
                         identity.name)},
-        .look_again = kLookAgain,
-        .action = {}};
+        .look_again = kLookAgain};
 }
 
 std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {

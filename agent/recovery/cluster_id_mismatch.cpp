@@ -25,8 +25,7 @@ StartVerdict held(std::string reason, std::string next_step) {
             .finding = {.code = std::string(kCode),
                         .reason = std::move(reason),
                         .next_step = std::move(next_step)},
-            .look_again = kLookAgain,
-            .action = {}};
+            .look_again = kLookAgain};
 }
 
 // All of its nodes know the id from the first start on.

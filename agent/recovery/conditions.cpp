@@ -83,9 +83,7 @@ ExitVerdict explain_exit(const ExitFacts& facts) {
             }
         }
     }
-    return {.finding = {.code = "JVM_ENDED",
-                        .reason = "the exit status has no known meaning",
-                        .next_step = {}}};
+    return {.finding = {.code = "JVM_ENDED", .reason = "the exit status has no known meaning"}};
 }
 
 std::optional<Finding> find_in_log(const LogEntry& entry) {

@@ -34,8 +34,7 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
         .finding = {.code = std::string(kCode),
                     .reason = facts.dirs.front().write_error,
                     .next_step = fmt::format("{}; the node then starts automatically", kNextStep)},
-        .look_again = kLookAgain,
-        .action = {}};
+        .look_again = kLookAgain};
 }
 
 std::optional<Finding> while_running(const RunningFacts& facts) {

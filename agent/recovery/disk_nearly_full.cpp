@@ -134,8 +134,7 @@ StartVerdict give_back(const StartFacts& facts, const DirFacts& dir, GiveBackRes
     return {.step = StartStep::act,
             .finding = {.code = std::string(kFull),
                         .reason = fmt::format("{}: {}", room_in_words(dir, facts.needed_free_bytes),
-                                              what_for),
-                        .next_step = {}},
+                                              what_for)},
             .look_again = std::chrono::seconds{1},
             .action = std::move(action)};
 }
@@ -167,8 +166,7 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
                                    : ""),
                     .next_step = way_out(facts),
                     .restart_helps = restart_gets_reserve(facts)},
-        .look_again = kLookAgain,
-        .action = {}};
+        .look_again = kLookAgain};
 }
 
 const LogEntry* no_space(const ExitFacts& facts) {

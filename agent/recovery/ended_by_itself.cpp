@@ -28,11 +28,11 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
     if (facts.exit_code == 0) {
         return ExitVerdict{
             .after = AfterExit::restart,
-            .finding = {.code = facts.asked ? "STOPPED" : "ENDED_UNASKED",
-                        .reason = facts.asked
-                                      ? "the JVM shut down cleanly"
-                                      : "the JVM exited with code 0 although no stop was requested",
-                        .next_step = {}}};
+            .finding = {
+                .code = facts.asked ? "STOPPED" : "ENDED_UNASKED",
+                .reason = facts.asked
+                              ? "the JVM shut down cleanly"
+                              : "the JVM exited with code 0 although no stop was requested"}};
     }
     const auto* failure = startup_failure(facts);
     const auto* entry = failure == nullptr ? last_complaint(facts) : failure;

@@ -48,8 +48,7 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
                                           "while it contains a directory that is not a partition",
                                           path, first_few(dir->foreign_folders, kMostNames)),
                     .next_step = remedy(path) + "; the node then starts automatically"},
-        .look_again = kLookAgain,
-        .action = {}};
+        .look_again = kLookAgain};
 }
 
 std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {

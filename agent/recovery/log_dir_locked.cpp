@@ -42,8 +42,7 @@ StartVerdict held(const DirFacts& dir, const OtherProcess& holder) {
     const auto place = dir.path.string();
     StartVerdict verdict{.step = StartStep::hold,
                          .finding = {.code = std::string(kCode), .reason = {}, .next_step = {}},
-                         .look_again = kLookAtStranger,
-                         .action = {}};
+                         .look_again = kLookAtStranger};
     if (pid == 0) {
         verdict.finding.reason = fmt::format(
             "{} is in use by a process that is not visible from here (in another container, or on "
@@ -78,10 +77,8 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
                     .reason = fmt::format(
                         "waiting for process {}, {}, to release the lock on {}", holder.process.pid,
                         holder.own_jvm ? "a JVM of this node" : "which is exiting",
-                        dir->path.string()),
-                    .next_step = {}},
-        .look_again = kLookAtOurs,
-        .action = {}};
+                        dir->path.string())},
+        .look_again = kLookAtOurs};
 }
 
 std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {

@@ -49,8 +49,7 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
                          "mount the volumes that belong to {} (a new, empty volume also works if "
                          "its partitions have other replicas); do not edit meta.properties",
                          facts.identity.name)},
-                .look_again = kLookAgain,
-                .action = {}};
+                .look_again = kLookAgain};
         }
     }
     return std::nullopt;

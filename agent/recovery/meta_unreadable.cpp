@@ -34,8 +34,7 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
                         "recreate the file with the lines version=0, broker.id={} and the "
                         "cluster.id= line from another broker of the cluster",
                         identity.name, identity.id)},
-        .look_again = kLookAgain,
-        .action = {}};
+        .look_again = kLookAgain};
 }
 
 }  // namespace

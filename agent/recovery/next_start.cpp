@@ -45,11 +45,8 @@ void take_others_for_good(StartFacts& facts) {
     facts.ensemble.others.clear();
     for (const auto& peer : facts.identity.zookeepers) {
         if (peer.id != facts.identity.id) {
-            facts.ensemble.others.push_back({.id = peer.id,
-                                             .address = peer.address,
-                                             .serving = true,
-                                             .leader = true,
-                                             .why_not = {}});
+            facts.ensemble.others.push_back(
+                {.id = peer.id, .address = peer.address, .serving = true, .leader = true});
         }
     }
 }
@@ -89,8 +86,7 @@ std::optional<StartVerdict> spare_own_jvm(const StartVerdict& verdict, const Sta
                         "running because it could not start again after a stop: {}",
                         stop->process.pid, hold->reason),
                     .next_step = hold->next_step},
-        .look_again = kTryAgain,
-        .action = {}};
+        .look_again = kTryAgain};
 }
 
 }  // namespace ballast::agent

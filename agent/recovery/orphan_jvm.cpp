@@ -39,8 +39,7 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
                                           process.pid,
                                           may_end ? "it is stopped gracefully before the next start"
                                                   : "it is not listening for clients yet, and will "
-                                                    "be stopped gracefully once it is"),
-                    .next_step = {}},
+                                                    "be stopped gracefully once it is")},
         .look_again = kLookAgain,
         .action = may_end ? std::optional<SafeAction>(StopOwnJvm{process}) : std::nullopt};
 }

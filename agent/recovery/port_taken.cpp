@@ -57,8 +57,7 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
         .finding = {.code = std::string(kCode),
                     .reason = in_words(worst),
                     .next_step = "the node starts automatically when the port is free"},
-        .look_again = kLookAgain,
-        .action = std::nullopt};
+        .look_again = kLookAgain};
     if (!worst.holder) {
         verdict.finding.next_step =
             "find that process (ss -ltnp, as root) and stop it; " + verdict.finding.next_step;

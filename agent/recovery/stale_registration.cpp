@@ -44,8 +44,7 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
                     .reason = fmt::format("waiting for ZooKeeper to expire the broker's previous "
                                           "session {:#x}, which takes at most {:.0f} s",
                                           registration->owner_session,
-                                          std::chrono::duration<double>(longest).count()),
-                    .next_step = {}},
+                                          std::chrono::duration<double>(longest).count())},
         .look_again = kLook};
 }
 
@@ -65,8 +64,7 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
         return ExitVerdict{
             .after = AfterExit::excused,
             .finding = {.code = "STALE_REGISTRATION",
-                        .reason = "the broker's previous ZooKeeper session has not expired yet",
-                        .next_step = {}}};
+                        .reason = "the broker's previous ZooKeeper session has not expired yet"}};
     }
     // "… at /brokers/ids/0 with return code: NOAUTH"
     return ExitVerdict{

@@ -56,8 +56,7 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
                      "data, or its records are permanently lost, run: touch {}",
                      identity.has_left_zookeeper() ? "other brokers" : "ZooKeeper servers", place,
                      facts.loss_file.string())},
-            .look_again = kAskAgain,
-            .action = {}};
+            .look_again = kAskAgain};
     }
     if (cluster.lost_in_sync == 0) {
         return std::nullopt;
@@ -79,8 +78,7 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
                  "the records are permanently lost, run `ballast node replace {} --accept-loss`, "
                  "or delete the topics, or run on this host: touch {}",
                  place, identity.name, identity.name, facts.loss_file.string())},
-        .look_again = kLookAgain,
-        .action = {}};
+        .look_again = kLookAgain};
 }
 
 }  // namespace

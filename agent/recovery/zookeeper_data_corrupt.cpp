@@ -46,8 +46,7 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
     }
     return ExitVerdict{.after = AfterExit::restart,
                        .finding = {.code = std::string(kCode),
-                                   .reason = "ZooKeeper cannot read its data: " + *damage,
-                                   .next_step = {}}};
+                                   .reason = "ZooKeeper cannot read its data: " + *damage}};
 }
 
 std::optional<StartVerdict> before_start(const StartFacts& facts) {

@@ -25,8 +25,7 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
         .finding = {.code = std::string(kCode),
                     .reason =
                         fmt::format("{} is empty and contains no transaction, so it is moved aside",
-                                    log.string()),
-                    .next_step = {}},
+                                    log.string())},
         .action = MoveAside{.path = log, .to = log.parent_path().parent_path()}};
 }
 

@@ -40,8 +40,7 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
     }
     return ExitVerdict{.after = AfterExit::restart,
                        .finding = {.code = std::string(kCode),
-                                   .reason = "ZooKeeper rejected its epoch files: " + *mismatch,
-                                   .next_step = {}}};
+                                   .reason = "ZooKeeper rejected its epoch files: " + *mismatch}};
 }
 
 std::optional<std::string> mismatch_on_disk(const ZooKeeperDataFacts& data) {

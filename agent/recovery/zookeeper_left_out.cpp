@@ -29,8 +29,7 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
                     .next_step =
                         "start the other servers, and this one follows them automatically; to make "
                         "it a member, run `ballast scale zookeeper N`"},
-        .look_again = kLookAgain,
-        .action = {}};
+        .look_again = kLookAgain};
 }
 
 }  // namespace

@@ -28,8 +28,7 @@ StartVerdict no_room(const DirFacts& dir, std::int64_t needed, std::string_view 
                             what, room_in_words(dir, needed)),
                         .next_step = "free up space or enlarge the file system; the data is then "
                                      "moved aside and copied again automatically"},
-            .look_again = kAskAgain,
-            .action = {}};
+            .look_again = kAskAgain};
 }
 
 }  // namespace

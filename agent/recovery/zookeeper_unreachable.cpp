@@ -48,8 +48,7 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
     return StartVerdict{.step = StartStep::wait,
                         .finding = zookeeper_awaited(facts.identity, cluster.unknown_since,
                                                      cluster.unknown_because),
-                        .look_again = kLookAgain,
-                        .action = {}};
+                        .look_again = kLookAgain};
 }
 
 std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
@@ -61,8 +60,7 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
     return ExitVerdict{
         .after = AfterExit::excused,
         .finding = {.code = std::string(kCode),
-                    .reason = "the broker could not establish a ZooKeeper session: " + *said,
-                    .next_step = {}}};
+                    .reason = "the broker could not establish a ZooKeeper session: " + *said}};
 }
 
 }  // namespace

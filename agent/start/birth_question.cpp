@@ -33,8 +33,7 @@ boost::asio::awaitable<std::optional<StartVerdict>> settle_birth(PreparationInpu
                                                  birth.error().message,
                                        .next_step = "start the coordinator and the nodes on all "
                                                     "hosts; the server then starts automatically"},
-                           .look_again = kAskBirthAgain,
-                           .action = {}};
+                           .look_again = kAskBirthAgain};
 }
 
 }  // namespace ballast::agent

@@ -40,8 +40,7 @@ StartVerdict wait_for_rack(const std::string& why) {
                         .next_step =
                             "the broker starts automatically once the coordinator reports the "
                             "rack; run `ballast health` to see what the coordinator is missing"},
-            .look_again = kRackAgain,
-            .action = {}};
+            .look_again = kRackAgain};
 }
 
 }  // namespace

@@ -56,8 +56,7 @@ StartVerdict held(const Error& error, const PreparationInputs& inputs) {
             .finding = {.code = error.code.empty() ? "PREPARATION_FAILED" : error.code,
                         .reason = error.message,
                         .next_step = next_step},
-            .look_again = kAfterFailure,
-            .action = {}};
+            .look_again = kAfterFailure};
 }
 
 // A server that never served has nothing to lose and nobody to ask.

@@ -81,7 +81,6 @@ ExitAccount account_for_exit(const PreparationInputs& inputs, const JvmExit& exi
                     .oom_killed = life.oom.rose(),
                     .crash = read_crash_report(
                         find_crash_report(inputs.folders.log(), exit.pid, life.started_at)),
-                    .damaged_checkpoints = {},
                     .largest_data_file = largest_data_file(inputs),
                     .recent = std::move(log)};
     facts.deployment = inputs.identity.deployment;

@@ -292,7 +292,6 @@ class Follower {
             const auto& [chain, expiry] = presented->second;
             if (!first || expiry.until < first->presented.until) {
                 first = {.node = parts_.identity.name,
-                         .listeners = {},
                          .presented = expiry,
                          .source = expected.source,
                          .is_renewed = tls::not_after(expected.certificates).value_or(WallTime()) >

@@ -149,8 +149,7 @@ Listener clients_listener(const Kafka& kafka) {
     return own != kafka.listeners.end() ? *own
                                         : Listener{.name = std::string(kClients),
                                                    .port = ports::kBroker,
-                                                   .type = std::string(kInternal),
-                                                   .advertised = {}};
+                                                   .type = std::string(kInternal)};
 }
 
 std::vector<Listener> further_listeners(const Kafka& kafka) {

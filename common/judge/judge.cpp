@@ -205,8 +205,6 @@ struct Judge::Impl {
             first = std::min(first, offset);
         }
         TRY(auto reader, Reader::start(clock, {.client = {.bootstrap = options.bootstrap,
-                                                          .group = {},
-                                                          .instance = {},
                                                           .settings = options.client},
                                                .topic = options.topic,
                                                .from = std::move(from),

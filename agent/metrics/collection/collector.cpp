@@ -35,7 +35,6 @@ Family gauge(std::string name, std::string help, double value) {
     return {.name = std::move(name),
             .type = Type::gauge,
             .help = std::move(help),
-            .unit = {},
             .samples = {{.labels = nullptr, .value = value}}};
 }
 

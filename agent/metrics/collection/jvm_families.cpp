@@ -60,11 +60,7 @@ class Families {
         }
         auto found = std::ranges::find(families_, name, &Family::name);
         if (found == families_.end()) {
-            families_.push_back({.name = std::move(name),
-                                 .type = type,
-                                 .help = std::move(help),
-                                 .unit = {},
-                                 .samples = {}});
+            families_.push_back({.name = std::move(name), .type = type, .help = std::move(help)});
             found = families_.end() - 1;
         }
         auto shared = labels.empty() ? nullptr : std::make_shared<const Labels>(std::move(labels));

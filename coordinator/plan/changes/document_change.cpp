@@ -107,8 +107,7 @@ std::optional<Blocker> protocol_blocker(const document::Document& from,
         .message = fmt::format("kafka.config.{}: the protocol version cannot change together with "
                                "the Kafka version. Keep it at {} for the upgrade, and run `ballast "
                                "upgrade finalize` once the new version works well",
-                               document::kProtocolKey, document::protocol_version(from)),
-        .node = {}};
+                               document::kProtocolKey, document::protocol_version(from))};
 }
 
 std::optional<Blocker> version_blocker(const document::Document& from,
@@ -117,8 +116,7 @@ std::optional<Blocker> version_blocker(const document::Document& from,
         return std::nullopt;
     }
     return Blocker{.code = "NOT_AT_ONCE",
-                   .message = fmt::format("kafka.version: {}", kFaultyReleaseReason),
-                   .node = {}};
+                   .message = fmt::format("kafka.version: {}", kFaultyReleaseReason)};
 }
 
 void judge_administrator(DocumentChange& change, const document::Document& from,
@@ -286,7 +284,6 @@ DocumentChange compare_documents(const document::Document& from, const document:
             refused_keys.insert(parts.key);
             change.refused.push_back({.code = "NOT_WHILE_IT_RUNS",
                                       .message = fmt::format("{}: {}", what, rule.refusal),
-                                      .node = {},
                                       .key = parts.key});
         }
         DocumentChange::Difference difference{.what = std::move(what),
@@ -313,7 +310,6 @@ DocumentChange compare_documents(const document::Document& from, const document:
             change.refused.push_back(
                 {.code = "NOT_WHILE_IT_RUNS",
                  .message = fmt::format("{}: {}; {}", problem.key, problem.message, problem.hint),
-                 .node = {},
                  .key = problem.key});
         }
     }
@@ -324,8 +320,7 @@ DocumentChange compare_documents(const document::Document& from, const document:
              .message =
                  fmt::format("kafka.listeners: listener {} uses port {}, which is needed for "
                              "inter-broker communication; move the listener to another port first",
-                             listener->name, listener->port),
-             .node = {}});
+                             listener->name, listener->port)});
     }
     for (auto blocker : {protocol_blocker(from, to), version_blocker(from, to),
                          controller_switch_refusal(from, to, view), listener_pair_blocker(from, to),
@@ -398,8 +393,7 @@ void judge_change(DocumentChange& change, const std::vector<SettingVerdict>& ver
         if (verdict.result == SettingClass::refused || (restarts && verdict.drift)) {
             change.refused.push_back(
                 {.code = "SETTING_REFUSED",
-                 .message = verdict.why.empty() ? why_drift_hides(verdict) : verdict.why,
-                 .node = {}});
+                 .message = verdict.why.empty() ? why_drift_hides(verdict) : verdict.why});
             for (auto& difference : change.differences) {
                 if (is_about(difference, verdict.key)) {
                     difference.restarts.clear();
