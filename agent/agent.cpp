@@ -20,7 +20,6 @@
 #include "agent/stop/departure.hpp"
 #include "agent/stop/shutdown_without_quorum.hpp"
 #include "common/base/bytes.hpp"
-#include "common/base/files.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/tls/context.hpp"
 

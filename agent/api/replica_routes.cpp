@@ -8,7 +8,6 @@
 #include "agent/node/preparation.hpp"
 #include "common/agent_api/damaged_copies.hpp"
 #include "common/base/json.hpp"
-#include "common/base/text.hpp"
 #include "common/net/blocking.hpp"
 
 namespace ballast::agent {

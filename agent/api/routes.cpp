@@ -1,6 +1,5 @@
 #include "agent/api/routes.hpp"
 
-#include <fmt/format.h>
 #include <json/json.h>
 
 #include "agent/api/canary_routes.hpp"
@@ -19,7 +18,6 @@
 #include "agent/api/scram_records_route.hpp"
 #include "agent/relay/relay_routes.hpp"
 #include "agent/secrets/agent_credentials.hpp"
-#include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/replication_password.hpp"
 #include "common/http/envelope.hpp"

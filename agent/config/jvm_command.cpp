@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <array>
-#include <optional>
 
 #include "agent/config/listener_security.hpp"
 #include "agent/config/zookeeper_security.hpp"

@@ -7,7 +7,6 @@
 #include <deque>
 #include <functional>
 #include <iterator>
-#include <span>
 #include <utility>
 
 #include "agent/jmx/jrmp_connection.hpp"

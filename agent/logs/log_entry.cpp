@@ -4,7 +4,6 @@
 #include <json/json.h>
 
 #include <array>
-#include <chrono>
 #include <ranges>
 #include <utility>
 

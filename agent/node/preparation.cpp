@@ -26,7 +26,6 @@
 #include "agent/node/scram_correction.hpp"
 #include "agent/secrets/agent_credentials.hpp"
 #include "agent/secrets/listener_secrets.hpp"
-#include "common/base/text.hpp"
 #include "common/cluster/plugins.hpp"
 #include "common/cluster/replication_password.hpp"
 #include "common/cluster/roles.hpp"

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <array>
 
-#include "common/base/text.hpp"
 #include "common/cluster/node_state.hpp"
 
 namespace ballast::agent {

@@ -8,7 +8,6 @@
 #include <fmt/format.h>
 
 #include <array>
-#include <ranges>
 
 #include "agent/recovery/all_conditions.hpp"
 #include "agent/recovery/log_text.hpp"

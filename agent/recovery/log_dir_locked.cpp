@@ -7,8 +7,6 @@
 // Refuses: to remove .lock, to end a process that is not ours, and to start a second time.
 #include <fmt/format.h>
 
-#include <algorithm>
-
 #include "agent/recovery/all_conditions.hpp"
 #include "agent/recovery/broker_end.hpp"
 #include "common/cluster/roles.hpp"

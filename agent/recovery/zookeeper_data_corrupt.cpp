@@ -8,7 +8,6 @@
 // no vote before it has their data. Else HELD, and looked at again until they have one.
 // Refuses: to delete anything, to cut the log (TxnLogToolkit), and to trust an empty snapshot
 // (zookeeper.snapshot.trust.empty).
-#include <fmt/format.h>
 
 #include <array>
 

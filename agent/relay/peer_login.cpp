@@ -6,7 +6,6 @@
 #include "agent/secrets/agent_credentials.hpp"
 #include "common/base/clock.hpp"
 #include "common/base/files.hpp"
-#include "common/base/text.hpp"
 #include "common/base/time_left.hpp"
 #include "common/cluster/replication_password.hpp"
 #include "common/document/controller_listeners.hpp"

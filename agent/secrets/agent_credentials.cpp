@@ -16,7 +16,6 @@
 #include "agent/extensions/extensions.hpp"
 #include "common/base/bytes.hpp"
 #include "common/base/files.hpp"
-#include "common/base/text.hpp"
 #include "common/cluster/replication_password.hpp"
 
 namespace ballast::agent {

@@ -1,7 +1,5 @@
 #include "agent/stop/departure.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <boost/asio/co_spawn.hpp>
 

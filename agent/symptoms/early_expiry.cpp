@@ -2,8 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
-
 #include "common/base/text.hpp"
 #include "common/base/utf8.hpp"
 #include "common/cluster/partition_name.hpp"

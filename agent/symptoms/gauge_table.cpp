@@ -10,7 +10,6 @@
 #include "agent/symptoms/gauge_history.hpp"
 #include "agent/symptoms/remote_gauges.hpp"
 #include "common/base/first_few.hpp"
-#include "common/base/units.hpp"
 
 namespace ballast::agent {
 namespace {

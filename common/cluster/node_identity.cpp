@@ -1,7 +1,6 @@
 #include "common/cluster/node_identity.hpp"
 
 #include <algorithm>
-#include <utility>
 
 #include <cctype>
 #include "common/agent_api/members.hpp"

@@ -4,7 +4,6 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <utility>
 
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"

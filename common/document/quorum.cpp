@@ -1,9 +1,6 @@
 // Who keeps the metadata: ZooKeeper servers, or brokers themselves (KRaft).
 #include <fmt/format.h>
 
-#include <algorithm>
-#include <array>
-
 #include "common/cluster/ports.hpp"
 #include "common/document/checks.hpp"
 #include "common/document/document.hpp"

@@ -1,7 +1,6 @@
 #include "common/judge/report.hpp"
 
 #include <algorithm>
-#include <functional>
 
 namespace ballast::judge {
 namespace {

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <utility>
 
 #include "common/kafka/mirror_topic_name.hpp"
 #include "common/kafka/wire.hpp"

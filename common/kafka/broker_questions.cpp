@@ -1,7 +1,5 @@
 #include "common/kafka/broker_questions.hpp"
 
-#include <utility>
-
 namespace ballast::kafka {
 
 boost::asio::awaitable<Result<Metadata>> ask_metadata(Exchange& exchange, TopicSelection topics,

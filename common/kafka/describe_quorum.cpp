@@ -1,7 +1,6 @@
 // Source: DescribeQuorumRequest.json and DescribeQuorumResponse.json of Kafka 4.4.
 #include "common/kafka/describe_quorum.hpp"
 
-#include <optional>
 #include <utility>
 
 #include "common/kafka/codec.hpp"

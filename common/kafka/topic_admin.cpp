@@ -1,7 +1,6 @@
 #include "common/kafka/topic_admin.hpp"
 
 #include <algorithm>
-#include <array>
 #include <utility>
 
 #include "common/base/text.hpp"

@@ -1,7 +1,6 @@
 #include "common/web_config/parse_tls.hpp"
 
 #include <algorithm>
-#include <functional>
 
 namespace ballast::web {
 namespace {

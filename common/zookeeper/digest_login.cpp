@@ -6,7 +6,6 @@
 #include <array>
 
 #include "common/base/bytes.hpp"
-#include "common/base/text.hpp"
 
 namespace ballast::zookeeper {
 namespace {

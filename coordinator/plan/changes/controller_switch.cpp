@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <tuple>
-#include <utility>
 
 #include "common/agent_api/symptoms.hpp"
 #include "common/document/controller_listeners.hpp"

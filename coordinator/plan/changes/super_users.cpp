@@ -2,8 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
-
 #include "common/base/text.hpp"
 #include "common/document/principals.hpp"
 
