@@ -27,8 +27,7 @@ Result<BrokerAccess> read_broker_access(const NodeFolder& folders, const NodeIde
     if (properties.contains(
             fmt::format("listener.name.{}.ssl.truststore.location", to_lower(access.listener)))) {
         access.authority = identity.secrets_dir / kOwnStore.authority;
-        TRY(access.tls,
-            tls::client_context({.ca = access.authority, .certificate = {}, .key = {}}));
+        TRY(access.tls, tls::client_context({.ca = access.authority}));
     }
     return access;
 }

@@ -34,8 +34,7 @@ int run(const ProbeVerb& verb) {
         return 2;
     }
     const auto target = fmt::format("/{}z{}", verb.probe, verb.verbose ? "?verbose" : "");
-    const auto answer =
-        run_here(http::request(*port, {}, {.target = target, .body = {}}, kProbeLimit));
+    const auto answer = run_here(http::request(*port, {}, {.target = target}, kProbeLimit));
     if (!answer) {
         fmt::print(stderr, "{}\n", answer.error().message);
         return 3;

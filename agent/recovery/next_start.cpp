@@ -34,8 +34,7 @@ void leave_out_own(StartFacts& facts, pid_t jvm) {
 
 // As they are when the JVM runs well.
 void take_others_for_good(StartFacts& facts) {
-    facts.cluster = {
-        .known = true, .unknown_because = {}, .cluster_id = {}, .replicas_known = true};
+    facts.cluster = {.known = true, .replicas_known = true};
     for (const auto& dir : facts.dirs) {
         if (dir.meta && facts.cluster.cluster_id.empty()) {
             facts.cluster.cluster_id = dir.meta->cluster_id;

@@ -17,10 +17,9 @@ namespace {
 Result<PeerLogin> read_peer_login(std::uint16_t port, const std::filesystem::path& password,
                                   const std::filesystem::path& authority) {
     TRY(const auto secret, read_file(password));
-    PeerLogin login{
-        .port = port, .password = parse_replication_passwords(secret).current, .tls = {}};
+    PeerLogin login{.port = port, .password = parse_replication_passwords(secret).current};
     if (!authority.empty()) {
-        TRY(login.tls, tls::client_context({.ca = authority, .certificate = {}, .key = {}}));
+        TRY(login.tls, tls::client_context({.ca = authority}));
     }
     return login;
 }

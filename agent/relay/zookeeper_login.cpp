@@ -26,9 +26,7 @@ Result<zookeeper::Access> read_access(const NodeIdentity& identity) {
     if (!password) {
         return std::unexpected(std::move(password).error());
     }
-    TRY(auto context,
-        tls::client_context(
-            {.ca = identity.secrets_dir / kOwnStore.authority, .certificate = {}, .key = {}}));
+    TRY(auto context, tls::client_context({.ca = identity.secrets_dir / kOwnStore.authority}));
     return zookeeper::Access{
         .tls = std::move(context), .user = kZooKeeperUser, .password = *std::move(password)};
 }

@@ -80,9 +80,8 @@ VaultStore::Awaitable<std::unique_ptr<http::KeptClient>> VaultStore::connect() {
     if (address->tls) {
         const auto ca = settings_.ca.empty() ? tls::system_ca_bundle()
                                              : document::path_for(settings_.ca, node_);
-        CO_TRY(context, co_await run_blocking(disk_, [&ca] {
-                   return tls::client_context({.ca = ca, .certificate = {}, .key = {}});
-               }));
+        CO_TRY(context,
+               co_await run_blocking(disk_, [&ca] { return tls::client_context({.ca = ca}); }));
     }
     co_return std::make_unique<http::KeptClient>(
         http::Endpoint{.address = address->host, .port = address->port}, context,

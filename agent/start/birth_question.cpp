@@ -11,9 +11,8 @@ constexpr std::chrono::seconds kAskBirthAgain{1};
 
 boost::asio::awaitable<Result<bool>> ask_birth(const PreparationInputs& inputs,
                                                const std::string& coordinator) {
-    CO_TRY(const auto answer,
-           co_await ask_coordinator(inputs.folders, coordinator,
-                                    {.target = "/v1/birth", .body = {}}, kBirthAnswer));
+    CO_TRY(const auto answer, co_await ask_coordinator(inputs.folders, coordinator,
+                                                       {.target = "/v1/birth"}, kBirthAnswer));
     co_return JsonView(answer).boolean_or("birth", false);
 }
 

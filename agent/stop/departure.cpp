@@ -28,8 +28,7 @@ constexpr seconds kAskAgain{1};
 net::awaitable<Result<std::string>> ask_to_end(const Departure& departure) {
     CO_TRY(const auto answer,
            co_await ask_coordinator(departure.folders, departure.coordinator,
-                                    {.method = "POST", .target = "/v1/departures", .body = {}},
-                                    kAnswer));
+                                    {.method = "POST", .target = "/v1/departures"}, kAnswer));
     if (answer["answer"] == "yes") {
         co_return std::string();
     }

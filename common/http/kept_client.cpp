@@ -33,8 +33,7 @@ KeptClient::~KeptClient() = default;
 
 net::awaitable<Result<Response>> KeptClient::exchange(const ClientRequest& request,
                                                       milliseconds limit) {
-    const AskOptions options{
-        .keep_alive = true, .body_limit = body_limit_, .on_chunk = {}, .limit = limit};
+    const AskOptions options{.keep_alive = true, .body_limit = body_limit_, .limit = limit};
     // It comes back only after a whole answer, however this ends.
     auto stream = std::exchange(kept_, nullptr);
     const bool repeats = request.method == "GET" || request.only_reads;
