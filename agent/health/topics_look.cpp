@@ -29,7 +29,7 @@ net::awaitable<Result<AwaitedTopics>> list_topics(zookeeper::Session& session, S
     if (!topics) {
         co_return awaited;
     }
-    auto paths = to_vector(*topics, partitions_of);
+    auto paths = to_vector(*topics, [](const auto& topic) { return partitions_of(topic); });
     CO_TRY(const auto partitions, co_await session.get_all(std::move(paths), time_left(until)));
     for (std::size_t i = 0; i < partitions.size(); ++i) {
         if (partitions[i]) {
