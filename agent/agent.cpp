@@ -20,7 +20,6 @@
 #include "agent/stop/departure.hpp"
 #include "agent/stop/shutdown_without_quorum.hpp"
 #include "common/base/bytes.hpp"
-#include "common/base/files.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/tls/context.hpp"
 
@@ -214,8 +213,7 @@ PreparationInputs Agent::preparation() const {
     return {.folders = in_.folders,
             .identity = in_.identity,
             .environment = in_.environment,
-            .variables_unknown = in_.variables_unknown,
-            .more_options = {}};
+            .variables_unknown = in_.variables_unknown};
 }
 
 // Only once the node knows what there is, so that nobody is answered out of ignorance.
@@ -228,10 +226,8 @@ bool Agent::serve() {
     tell({.at = clock_.wall(),
           .kind = EventKind::agent,
           .state = std::string(to_string(node_.state())),
-          .code = {},
           .message = fmt::format("agent {} is managing the node as process {}", in_.versions.agent,
-                                 getpid()),
-          .by = {}});
+                                 getpid())});
     init_.send(init::AgentUp{});
     return true;
 }

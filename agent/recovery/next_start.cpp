@@ -34,8 +34,7 @@ void leave_out_own(StartFacts& facts, pid_t jvm) {
 
 // As they are when the JVM runs well.
 void take_others_for_good(StartFacts& facts) {
-    facts.cluster = {
-        .known = true, .unknown_because = {}, .cluster_id = {}, .replicas_known = true};
+    facts.cluster = {.known = true, .replicas_known = true};
     for (const auto& dir : facts.dirs) {
         if (dir.meta && facts.cluster.cluster_id.empty()) {
             facts.cluster.cluster_id = dir.meta->cluster_id;
@@ -45,11 +44,8 @@ void take_others_for_good(StartFacts& facts) {
     facts.ensemble.others.clear();
     for (const auto& peer : facts.identity.zookeepers) {
         if (peer.id != facts.identity.id) {
-            facts.ensemble.others.push_back({.id = peer.id,
-                                             .address = peer.address,
-                                             .serving = true,
-                                             .leader = true,
-                                             .why_not = {}});
+            facts.ensemble.others.push_back(
+                {.id = peer.id, .address = peer.address, .serving = true, .leader = true});
         }
     }
 }
@@ -89,8 +85,7 @@ std::optional<StartVerdict> spare_own_jvm(const StartVerdict& verdict, const Sta
                         "running because it could not start again after a stop: {}",
                         stop->process.pid, hold->reason),
                     .next_step = hold->next_step},
-        .look_again = kTryAgain,
-        .action = {}};
+        .look_again = kTryAgain};
 }
 
 }  // namespace ballast::agent

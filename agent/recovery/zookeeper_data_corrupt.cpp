@@ -8,7 +8,6 @@
 // no vote before it has their data. Else HELD, and looked at again until they have one.
 // Refuses: to delete anything, to cut the log (TxnLogToolkit), and to trust an empty snapshot
 // (zookeeper.snapshot.trust.empty).
-#include <fmt/format.h>
 
 #include <array>
 
@@ -46,8 +45,7 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
     }
     return ExitVerdict{.after = AfterExit::restart,
                        .finding = {.code = std::string(kCode),
-                                   .reason = "ZooKeeper cannot read its data: " + *damage,
-                                   .next_step = {}}};
+                                   .reason = "ZooKeeper cannot read its data: " + *damage}};
 }
 
 std::optional<StartVerdict> before_start(const StartFacts& facts) {

@@ -11,9 +11,8 @@ constexpr std::chrono::seconds kAskBirthAgain{1};
 
 boost::asio::awaitable<Result<bool>> ask_birth(const PreparationInputs& inputs,
                                                const std::string& coordinator) {
-    CO_TRY(const auto answer,
-           co_await ask_coordinator(inputs.folders, coordinator,
-                                    {.target = "/v1/birth", .body = {}}, kBirthAnswer));
+    CO_TRY(const auto answer, co_await ask_coordinator(inputs.folders, coordinator,
+                                                       {.target = "/v1/birth"}, kBirthAnswer));
     co_return JsonView(answer).boolean_or("birth", false);
 }
 
@@ -33,8 +32,7 @@ boost::asio::awaitable<std::optional<StartVerdict>> settle_birth(PreparationInpu
                                                  birth.error().message,
                                        .next_step = "start the coordinator and the nodes on all "
                                                     "hosts; the server then starts automatically"},
-                           .look_again = kAskBirthAgain,
-                           .action = {}};
+                           .look_again = kAskBirthAgain};
 }
 
 }  // namespace ballast::agent
