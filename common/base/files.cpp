@@ -109,6 +109,11 @@ Result<void> Descriptor::read_all(const std::filesystem::path& name,
     return {};
 }
 
+bool is_present(const std::filesystem::path& path) {
+    std::error_code error;
+    return std::filesystem::exists(path, error);
+}
+
 Result<std::string> read_file(const std::filesystem::path& file, std::size_t limit) {
     const Descriptor in(::open(file.c_str(), O_RDONLY | O_CLOEXEC));
     if (!in.is_open()) {

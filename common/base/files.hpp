@@ -30,6 +30,9 @@ class FileCalls {
 };
 FileCalls& system_files();
 
+// False also if the path cannot be examined.
+bool is_present(const std::filesystem::path& path);
+
 // The whole file, at most `limit` bytes. Errors: not_found, io (also when it is larger).
 Result<std::string> read_file(const std::filesystem::path& file, std::size_t limit = 16U << 20U);
 

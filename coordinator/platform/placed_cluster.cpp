@@ -79,8 +79,7 @@ Result<void> make_credentials(const ClusterFolder& folder, const ClusterNodes& c
     TRY([[maybe_unused]] const bool written,
         write_coordinator(folder, cluster.cluster, cluster.coordinator, nodes));
     const auto password = folder.pki() / kReplicationPassword;
-    std::error_code error;
-    return std::filesystem::exists(password, error)
+    return is_present(password)
                ? Result<void>()
                : write_file_durably(password, random_hex(kPasswordBytes) + "\n", kPrivateFile);
 }

@@ -23,10 +23,8 @@ Result<void> record_ca_export(const ClusterFolder& folder) {
 }
 
 bool has_unexported_ca(const ClusterFolder& folder) {
-    std::error_code error;
-    return std::filesystem::exists(folder.ca_key(), error) &&
-           read_file(exported_ca_file(folder)).value_or("") !=
-               read_file(folder.ca_certificate()).value_or("");
+    return is_present(folder.ca_key()) && read_file(exported_ca_file(folder)).value_or("") !=
+                                              read_file(folder.ca_certificate()).value_or("");
 }
 
 }  // namespace ballast

@@ -42,8 +42,7 @@ std::filesystem::path canonical_folder(const std::filesystem::path& path) {
 }
 
 bool is_attached(const ClusterFolder& folder) {
-    std::error_code ignored;
-    return std::filesystem::exists(folder.attachment(), ignored);
+    return is_present(folder.attachment());
 }
 
 void members(auto& json, ClusterRecord& record) {

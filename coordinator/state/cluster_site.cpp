@@ -1,13 +1,13 @@
 #include "coordinator/state/cluster_site.hpp"
 
+#include "common/base/files.hpp"
 #include "coordinator/state/helm_release.hpp"
 
 namespace ballast {
 
 ClusterSite site_of(const ClusterFolder& folder) {
-    std::error_code error;
-    ClusterSite site{.is_workstation = std::filesystem::exists(folder.hosts(), error),
-                     .is_host = std::filesystem::exists(folder.root / file_name::kMachine, error)};
+    ClusterSite site{.is_workstation = is_present(folder.hosts()),
+                     .is_host = is_present(folder.root / file_name::kMachine)};
     if (is_attached(folder)) {
         site.deployment = Deployment::attached;
     } else if (site.is_workstation || site.is_host) {

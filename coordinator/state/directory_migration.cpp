@@ -58,8 +58,7 @@ Result<void> migrate_record_file(const ClusterFolder& folder, FileCalls& calls) 
 Result<void> move_migration_export(const ClusterFolder& folder, FileCalls& calls) {
     const auto earlier = folder.root / "before-migration.json";
     const auto present = folder.coordinator().root / "inventories/migration.json";
-    std::error_code unknown;
-    if (!std::filesystem::exists(earlier, unknown) || std::filesystem::exists(present, unknown)) {
+    if (!is_present(earlier) || is_present(present)) {
         return {};
     }
     TRY_VOID(make_folders(present.parent_path(), kPrivateFolder));

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "common/base/bytes.hpp"
+#include "common/base/files.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/replication_password.hpp"
 #include "coordinator/state/file_lock.hpp"
@@ -87,9 +88,8 @@ Result<void> choose_replication(const ClusterFolder& folder, bool lost_jvm, File
     if (chosen) {
         TRY_VOID(write_file_durably(choice, "", kPrivate, calls));
     }
-    std::error_code error;
     for (const auto& broker : brokers) {
-        if (std::filesystem::exists(server_properties(broker), error)) {
+        if (is_present(server_properties(broker))) {
             TRY_VOID(write_file_durably(server_properties(broker), kReadAgain, kPrivate, calls));
         }
     }

@@ -138,8 +138,7 @@ Result<void> take_revisions(const ClusterFolder& folder, const Json::Value& jour
         TRY(revision.note.by, view.string("by"));
         TRY(revision.note.reason, view.string("reason"));
         TRY(revision.text, view.string("text"));
-        std::error_code error;
-        if (!std::filesystem::exists(file_of(folder, revision.number), error)) {
+        if (!is_present(file_of(folder, revision.number))) {
             TRY_VOID(write_revision(folder, revision, system_files()));
         }
     }
@@ -148,8 +147,7 @@ Result<void> take_revisions(const ClusterFolder& folder, const Json::Value& jour
 
 Result<void> change_document(const ClusterFolder& folder, const document::Document& document,
                              const RevisionNote& note, FileCalls& calls) {
-    std::error_code error;
-    if (std::filesystem::exists(folder.document(), error)) {
+    if (is_present(folder.document())) {
         TRY_VOID(keep_revision(folder, {}, calls));
     }
     TRY_VOID(write_cluster_document(folder, document, calls));

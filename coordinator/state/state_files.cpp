@@ -78,9 +78,8 @@ class StateReader {
 
     // A log directory can be configured anywhere, and the cluster directory can be a mount point.
     static bool is_foreign(const std::filesystem::path& directory) {
-        std::error_code error;
         return directory.filename() == "lost+found" ||
-               std::filesystem::exists(directory / file_name::kMetaProperties, error);
+               is_present(directory / file_name::kMetaProperties);
     }
 
     Result<void> add(const std::string& path) {

@@ -187,11 +187,9 @@ Result<MachineFiles> files_to_install(MachineFiles bundle, const std::filesystem
     auto& text = bundle.at(file_name::kDocument);
     bundle[kInstalledDocument] = text;
     // A coordinator that moves back to a host finds an outdated configuration there.
-    std::error_code error;
-    const bool is_in_force = record.coordinator &&
-                             installed.generation >= offered.coordinator_since &&
-                             std::filesystem::exists(folder.coordinator_identity(), error) &&
-                             std::filesystem::exists(folder.document(), error);
+    const bool is_in_force =
+        record.coordinator && installed.generation >= offered.coordinator_since &&
+        is_present(folder.coordinator_identity()) && is_present(folder.document());
     if (is_in_force) {
         bundle.erase(kDeclarationsFile);  // from now on, `ballast apply` changes them
     }
@@ -231,9 +229,8 @@ SoftwareHomes previous_homes(const std::filesystem::path& home, const document::
         homes = {.kafka = nodes->back().kafka_home, .java = nodes->back().java_home};
     }
     const auto before = stored_document(home / kInstalledDocument);
-    std::error_code error;
     if ((before && before->kafka.jvm.home != bundle.kafka.jvm.home) ||
-        !std::filesystem::exists(homes.java / "bin" / "java", error)) {
+        !is_present(homes.java / "bin" / "java")) {
         homes.java.clear();
     }
     return homes;

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "common/base/clock.hpp"
+#include "common/base/files.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/platform/hosts/machine_units.hpp"
 #include "coordinator/platform/local/coordinator_process.hpp"
@@ -44,10 +45,8 @@ Result<void> check_empty(const NodeIdentity& broker, const std::vector<std::stri
 Result<std::vector<NodeIdentity>> former_nodes(const std::filesystem::path& home,
                                                const ClusterNodes& cluster) {
     TRY(auto nodes, read_nodes(ClusterFolder{home}));
-    std::error_code error;
     std::erase_if(nodes, [&](const NodeIdentity& node) {
-        return cluster.named(node.name) != nullptr ||
-               !std::filesystem::exists(home / "keys" / node.name, error);
+        return cluster.named(node.name) != nullptr || !is_present(home / "keys" / node.name);
     });
     return nodes;
 }
@@ -95,8 +94,7 @@ Result<std::vector<std::string>> end_former_nodes(const std::filesystem::path& h
 Result<void> end_former_coordinator(const std::filesystem::path& home, const MachineRecord& record,
                                     Processes& processes) {
     const ClusterFolder folder{home};
-    std::error_code error;
-    if (record.coordinator || !std::filesystem::exists(folder.coordinator_identity(), error)) {
+    if (record.coordinator || !is_present(folder.coordinator_identity())) {
         return {};
     }
     if (has_systemd()) {

@@ -88,8 +88,7 @@ Result<void> unpack(const MachineFiles& files, const MachineRecord& record,
     // start on.
     for (const auto& node : record.nodes) {
         const auto nodes = ClusterFolder{home}.node(node).nodes();
-        std::error_code error;
-        if (files.contains(file_name::kNodes) && std::filesystem::exists(nodes, error)) {
+        if (files.contains(file_name::kNodes) && is_present(nodes)) {
             TRY([[maybe_unused]] const bool written,
                 update_file_durably(nodes, files.at(file_name::kNodes), kPrivateFile, calls));
         }

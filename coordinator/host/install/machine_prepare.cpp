@@ -48,8 +48,7 @@ Result<Hosts> read_hosts(const PrepareInputs& inputs) {
 
 // False: there is no cluster in it yet.
 Result<bool> has_machines(const ClusterFolder& folder) {
-    std::error_code error;
-    const bool is_there = std::filesystem::exists(folder.document(), error);
+    const bool is_there = is_present(folder.document());
     if (is_there && !is_on_machines(folder)) {
         return fail(ErrorKind::refused, fmt::format("{} already contains a single-host cluster: "
                                                     "choose another name for the new cluster",
@@ -222,8 +221,7 @@ Result<void> review_bundles(const PrepareInputs& inputs, const BundleSource& sou
 
 // None of a new cluster. The coordinator's folder is written last: without it no archive has left.
 Result<ClusterNodes> placed_nodes(const ClusterFolder& folder) {
-    std::error_code error;
-    if (!std::filesystem::exists(folder.coordinator_identity(), error)) {
+    if (!is_present(folder.coordinator_identity())) {
         return ClusterNodes{};
     }
     TRY(const auto present, read_cluster_document(folder));

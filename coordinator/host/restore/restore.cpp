@@ -21,22 +21,17 @@
 namespace ballast {
 namespace {
 
-bool path_exists(const std::filesystem::path& path) {
-    std::error_code error;
-    return std::filesystem::exists(path, error);
-}
-
 // An interrupted restore has left the lock file.
 Result<void> check_restore_target(const ClusterFolder& folder) {
-    if (path_exists(folder.root / file_name::kMachine)) {
+    if (is_present(folder.root / file_name::kMachine)) {
         return fail(ErrorKind::refused,
                     fmt::format("{} belongs to a host of the cluster: add --take-over to make this "
                                 "host the coordinator, or restore the backup on the admin host",
                                 folder.root.string()));
     }
     std::error_code error;
-    if (!path_exists(folder.root) || std::filesystem::is_empty(folder.root, error) ||
-        path_exists(folder.record()) || path_exists(folder.lock()) || path_exists(folder.hosts()) ||
+    if (!is_present(folder.root) || std::filesystem::is_empty(folder.root, error) ||
+        is_present(folder.record()) || is_present(folder.lock()) || is_present(folder.hosts()) ||
         !read_nodes(folder).value_or(std::vector<NodeIdentity>()).empty()) {
         return {};
     }
@@ -81,7 +76,7 @@ Result<std::vector<FileLock>> lock_for_restore(const ClusterFolder& folder) {
     std::vector<FileLock> locks;
     for (const auto& file :
          {folder.lock(), folder.coordinator().init_lock(), folder.state_lock()}) {
-        if (!path_exists(file.parent_path())) {
+        if (!is_present(file.parent_path())) {
             continue;
         }
         auto lock = FileLock::take(file);
@@ -104,7 +99,7 @@ Result<PresentState> read_present_state(const ClusterFolder& folder, bool reads_
     std::error_code error;
     for (const auto& entry : std::filesystem::directory_iterator(folder.nodes(), error)) {
         const NodeFolder node{entry.path()};
-        if (path_exists(node.volume())) {
+        if (is_present(node.volume())) {
             present.volumes.insert(entry.path().filename());
         }
     }
@@ -137,14 +132,14 @@ Result<void> carry_out(const RestoreOutcome& outcome, const ClusterFolder& folde
     }
     for (const auto& [path, content] : plan.seals) {
         // Writing the file again reuses this temporary name.
-        if (path_exists(folder.root / path)) {
+        if (is_present(folder.root / path)) {
             TRY_VOID(
                 rename_durably(folder.root / path, folder.root / ("." + path + ".tmp"), calls));
         }
     }
     for (const auto& path : plan.removals) {
         const auto file = folder.root / path;
-        if (!path_exists(file)) {
+        if (!is_present(file)) {
             continue;  // SQLite removes its write-ahead log after reading it
         }
         TRY_VOID(make_folders((outcome.replaced / path).parent_path(), kPrivateFolder));
@@ -161,7 +156,7 @@ std::filesystem::path new_replaced_directory(const ClusterFolder& folder, WallTi
     auto time = to_rfc3339(now);
     std::erase_if(time, [](char c) { return c == '-' || c == ':'; });
     auto directory = folder.root / kReplacedState / time;
-    for (int next = 2; path_exists(directory); ++next) {
+    for (int next = 2; is_present(directory); ++next) {
         directory.replace_filename(fmt::format("{}-{}", time, next));
     }
     return directory;

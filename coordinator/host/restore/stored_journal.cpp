@@ -32,20 +32,16 @@ std::string imported_journal_path() {
 std::vector<std::string> stored_journal_files(const ClusterFolder& folder) {
     std::vector<std::string> paths{kJournalDatabase, std::string(kJournalDatabase) + "-wal",
                                    imported_journal_path()};
-    std::erase_if(paths, [&](const std::string& path) {
-        std::error_code error;
-        return !std::filesystem::exists(folder.root / path, error);
-    });
+    std::erase_if(paths, [&](const std::string& path) { return !is_present(folder.root / path); });
     return paths;
 }
 
 Result<std::string> read_stored_journal(const ClusterFolder& folder) {
     std::string imported;
-    std::error_code error;
-    if (std::filesystem::exists(folder.root / imported_journal_path(), error)) {
+    if (is_present(folder.root / imported_journal_path())) {
         TRY(imported, read_file(folder.root / imported_journal_path()));
     }
-    if (!std::filesystem::exists(folder.root / kJournalDatabase, error)) {
+    if (!is_present(folder.root / kJournalDatabase)) {
         return imported;
     }
     TRY(const auto database, coordinator::open_journal(folder.root / kJournalDatabase));

@@ -247,11 +247,6 @@ std::string new_request_id() {
     return random_hex(kIdBytes);
 }
 
-bool is_present(const std::filesystem::path& path) {
-    std::error_code error;
-    return std::filesystem::exists(path, error);
-}
-
 std::string new_host_subject() {
     constexpr std::size_t kSubjectBytes = 16;
     return "host-" + random_hex(kSubjectBytes);

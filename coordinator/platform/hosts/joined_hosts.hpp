@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "common/base/clock.hpp"
+#include "common/base/files.hpp"
 #include "common/base/json.hpp"
 #include "common/cluster/cluster_nodes.hpp"
 #include "common/cluster/desired_state.hpp"
@@ -114,7 +115,6 @@ Result<std::string> find_replication_password(const ClusterFolder& folder);
 
 // A new value for an ID of NodeRequests.
 std::string new_request_id();
-bool is_present(const std::filesystem::path& path);
 
 // Returns a value for JoinedHost::subject.
 std::string new_host_subject();

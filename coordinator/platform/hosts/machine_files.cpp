@@ -89,8 +89,7 @@ Result<MachineFiles> files_of_machine(const ClusterFolder& folder, const Machine
         }
         const auto coordinator = folder.coordinator();
         const auto journal = coordinator.root / coordinator::kMovedJournal;
-        std::error_code error;
-        if (std::filesystem::exists(journal, error)) {
+        if (is_present(journal)) {
             TRY_VOID(add_file(files, fmt::format("coordinator/{}", coordinator::kMovedJournal),
                               journal));
         }
@@ -127,8 +126,7 @@ Result<void> write_machine_archive(const std::filesystem::path& file, const std:
 }
 
 Result<MachineFiles> read_machine_archive(const std::filesystem::path& file) {
-    std::error_code error;
-    if (!std::filesystem::exists(file, error)) {
+    if (!is_present(file)) {
         return fail(ErrorKind::not_found, file.string() + " does not exist");
     }
     const std::unique_ptr<archive, FreeReader> reader(archive_read_new());

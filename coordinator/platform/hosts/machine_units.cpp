@@ -5,14 +5,14 @@
 
 #include <filesystem>
 
+#include "common/base/files.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/platform/local/processes.hpp"
 
 namespace ballast {
 
 bool has_systemd() {
-    std::error_code error;
-    return ::geteuid() == 0 && std::filesystem::exists("/run/systemd/system", error);
+    return ::geteuid() == 0 && is_present("/run/systemd/system");
 }
 
 std::string unit_name(const std::string& cluster, const std::string& service) {

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "common/agent_api/at_once.hpp"
+#include "common/base/files.hpp"
 #include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/roles.hpp"
@@ -172,8 +173,7 @@ class LocalNodes final : public NodePlatform {
     }
 
     bool has_directory(const std::string& name) const {
-        std::error_code error;
-        return std::filesystem::exists(folder_.node(name).root, error);
+        return is_present(folder_.node(name).root);
     }
 
     void reap_exited() {

@@ -51,9 +51,8 @@ bool is_kafkas_file(std::string_view name) {
 
 // What Kafka puts into each since 2.7 and before; also into "orders-3.UUID-delete".
 bool has_partition_marks(const fs::path& folder) {
-    std::error_code error;
-    return fs::exists(folder / "partition.metadata", error) ||
-           fs::exists(folder / "leader-epoch-checkpoint", error);
+    return is_present(folder / "partition.metadata") ||
+           is_present(folder / "leader-epoch-checkpoint");
 }
 
 // Somebody's photos stay somebody's, also where a broker took their folder for a partition.

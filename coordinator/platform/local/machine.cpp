@@ -71,8 +71,7 @@ std::int64_t least_room(std::filesystem::path folder, const std::filesystem::pat
 
 // The nearest folder that exists: where the missing ones would be made.
 std::filesystem::path existing_folder(std::filesystem::path folder) {
-    std::error_code error;
-    while (!std::filesystem::exists(folder, error) && folder.has_relative_path()) {
+    while (!is_present(folder) && folder.has_relative_path()) {
         folder = folder.parent_path();
     }
     return folder;

@@ -51,9 +51,8 @@ bool have_controllers_served(const ClusterFolder& folder, const document::Docume
             const NodeIdentity node{.role = role, .id = id, .name = node_name(role, id)};
             const auto stored = std::ranges::find(present, node.name, &NodeIdentity::name);
             const auto log = metadata_log_of(folder, wanted, node);
-            std::error_code ignored;
-            const bool has_log = record && std::filesystem::exists(log, ignored) &&
-                                 !kafka::is_metadata_log_empty(log).value_or(false);
+            const bool has_log =
+                record && is_present(log) && !kafka::is_metadata_log_empty(log).value_or(false);
             const auto started =
                 read_file(folder.node(node.name).config() / file_name::kServerProperties);
             witnesses.push_back(
@@ -185,8 +184,7 @@ bool outlives_logins(const std::filesystem::path& runtime,
         return true;
     }
     const auto* const user = ::getpwuid(::getuid());
-    std::error_code error;
-    return user != nullptr && std::filesystem::exists(lingering_users / user->pw_name, error);
+    return user != nullptr && is_present(lingering_users / user->pw_name);
 }
 
 std::string secrets_leaf(const std::string& cluster, int block) {
