@@ -133,10 +133,8 @@ std::string payload_of(const Backup& backup) {
     std::string contents;
     const auto append = [&contents](const std::string& content) {
         contents += content;
-        Json::Value entry;
-        entry["size"] = Json::UInt64{content.size()};
-        entry["sha256"] = sha256_hex(content);
-        return entry;
+        return json_object(
+            {{"size", Json::UInt64{content.size()}}, {"sha256", sha256_hex(content)}});
     };
     Json::Value manifest;
     manifest["cluster"] = backup.cluster;

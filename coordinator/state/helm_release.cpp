@@ -63,9 +63,7 @@ std::string machines_command(const std::string& name, LocalCommand command) {
 }  // namespace
 
 Result<void> write_release(const ClusterFolder& folder, const HelmRelease& release) {
-    Json::Value root;
-    root["release"] = release.name;
-    root["namespace"] = release.name_space;
+    const auto root = json_object({{"release", release.name}, {"namespace", release.name_space}});
     TRY([[maybe_unused]] const bool written,
         update_file_durably(release_file(folder), to_json(root) + "\n", kPrivateFile));
     return {};

@@ -6,6 +6,7 @@
 #include <set>
 #include <tuple>
 
+#include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "common/document/document.hpp"
 #include "coordinator/host/service/host_setup.hpp"
@@ -198,9 +199,7 @@ Result<std::chrono::milliseconds> HostService::pull() {
     for (const auto& [node, id] : failed_starts_) {
         report_.done[node].state_id = id;
     }
-    Json::Value body;
-    body["version"] = version_;
-    body["report"] = to_json_value(report_);
+    const auto body = json_object({{"version", version_}, {"report", to_json_value(report_)}});
     TRY(const auto answer, ask_("/v1/host/assignment", body));
     const JsonView view(answer);
     TRY(update_.version, view.string_or("update_to", ""));
@@ -311,10 +310,9 @@ Result<void> HostService::work_on(const std::string& node) {
 }
 
 Result<void> HostService::save_done() {
-    Json::Value root;
-    root["done"] = to_json_value(done_);
-    TRY_VOID(update_file_durably(HostServiceFiles(folder_.root).done(), to_json(root, true) + "\n",
-                                 kPrivateFile));
+    TRY_VOID(update_file_durably(
+        HostServiceFiles(folder_.root).done(),
+        to_json(json_object({{"done", to_json_value(done_)}}), true) + "\n", kPrivateFile));
     return {};
 }
 

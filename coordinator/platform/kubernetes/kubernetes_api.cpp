@@ -74,10 +74,8 @@ Json::Value labels_of(const std::string& cluster) {
 }
 
 Json::Value state_annotations() {
-    Json::Value annotations;
-    annotations["argocd.argoproj.io/compare-options"] = "IgnoreExtraneous";
-    annotations["argocd.argoproj.io/sync-options"] = "Prune=false,Delete=false";
-    return annotations;
+    return json_object({{"argocd.argoproj.io/compare-options", "IgnoreExtraneous"},
+                        {"argocd.argoproj.io/sync-options", "Prune=false,Delete=false"}});
 }
 
 bool is_made_by_coordinator(const Json::Value& object, const std::string& cluster) {

@@ -43,9 +43,7 @@ Json::Value read_copy_check(const Result<std::string>& answer) {
     if (check) {
         return *check;
     }
-    Json::Value failed;
-    failed["error"] = check.error().message;
-    return failed;
+    return json_object({{"error", check.error().message}});
 }
 
 std::string copy_in_words(const Json::Value& check) {
