@@ -38,7 +38,7 @@ struct AnswerRoutes {
         on_move_answer(state.moving, order, answer, took);
     }
     void operator()(const DiskMoveOrder& /*order*/) const {
-        on_disk_move_answer(state.moving, answer);
+        note_move_refusal(state.moving, answer);
     }
     void operator()(const BrokerThrottleOrder& order) const {
         on_throttle_answer(state.moving.throttle, order, answer);

@@ -3,11 +3,6 @@
 namespace ballast::coordinator {
 namespace {
 
-void note_move_refusal(MoveState& moving, const Result<OrderState>& answer) {
-    moving.problem = is_refusal(answer) ? answer.error().message : "";
-    moving.is_list_invalid = !answer && answer.error().code == "INVALID_REPLICA_ASSIGNMENT";
-}
-
 // `sets` is false for an order that removes a throttle.
 void end_throttle_request(ThrottleState& throttle, bool sets, const Result<OrderState>& answer) {
     if (sets && (answer || is_refusal(answer)) && throttle.unanswered > 0) {
@@ -34,8 +29,9 @@ void on_move_answer(MoveState& moving, const MoveOrder& order, const Result<Orde
     }
 }
 
-void on_disk_move_answer(MoveState& moving, const Result<OrderState>& answer) {
-    note_move_refusal(moving, answer);
+void note_move_refusal(MoveState& moving, const Result<OrderState>& answer) {
+    moving.problem = is_refusal(answer) ? answer.error().message : "";
+    moving.is_list_invalid = !answer && answer.error().code == "INVALID_REPLICA_ASSIGNMENT";
 }
 
 void on_throttle_answer(ThrottleState& throttle, const BrokerThrottleOrder& order,

@@ -95,7 +95,7 @@ struct MoveState {
 
 void on_move_answer(MoveState& moving, const MoveOrder& order, const Result<OrderState>& answer,
                     std::chrono::milliseconds took);
-void on_disk_move_answer(MoveState& moving, const Result<OrderState>& answer);
+void note_move_refusal(MoveState& moving, const Result<OrderState>& answer);
 void on_throttle_answer(ThrottleState& throttle, const BrokerThrottleOrder& order,
                         const Result<OrderState>& answer);
 void on_throttle_answer(ThrottleState& throttle, const TopicThrottleOrder& order,

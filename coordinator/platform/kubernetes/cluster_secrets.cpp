@@ -198,12 +198,9 @@ Result<bool> write_secret(const KubernetesApi& api, const std::string& cluster,
     if (present) {
         object = present->object;  // with its resourceVersion, and what else is in it
     } else {
-        object["apiVersion"] = "v1";
+        object = new_config_map(cluster, name);
         object["kind"] = "Secret";
         object["type"] = "Opaque";
-        object["metadata"]["name"] = name;
-        object["metadata"]["labels"] = labels_of(cluster);
-        object["metadata"]["annotations"] = state_annotations();
     }
     const auto had = present ? present->texts : Texts();
     auto next = had;
