@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/base/collect.hpp"
 #include "common/base/json.hpp"
 #include "common/net/blocking.hpp"
 #include "coordinator/agents/broker_channel.hpp"
@@ -183,12 +184,9 @@ net::awaitable<Result<SettingInForce>> Coordinator::read_setting_now(std::string
 
 // Whoever does not hear it runs by its own until an `apply`.
 net::awaitable<void> Coordinator::offer_to_all(std::string document) {
-    std::vector<std::string> names;
-    for (const auto& node : keeper_.view().nodes) {
-        if (is_fresh(keeper_.view(), node.heard)) {
-            names.push_back(node.name);
-        }
-    }
+    auto names = to_vector_if(
+        keeper_.view().nodes,
+        [&](const auto& node) { return is_fresh(keeper_.view(), node.heard); }, &NodeView::name);
     for (const auto& name : names) {
         (void)co_await agent_api::offer_document(*keeper_.agent(name), {}, document, kSettings);
     }

@@ -71,12 +71,9 @@ net::awaitable<void> Coordinator::cancel_for_chart(std::string operation) {
 }
 
 net::awaitable<std::vector<document::Document>> Coordinator::read_node_documents() {
-    std::vector<std::string> names;
-    for (const auto& node : keeper_.view().nodes) {
-        if (is_fresh(keeper_.view(), node.heard)) {
-            names.push_back(node.name);
-        }
-    }
+    auto names = to_vector_if(
+        keeper_.view().nodes,
+        [&](const auto& node) { return is_fresh(keeper_.view(), node.heard); }, &NodeView::name);
     std::vector<document::Document> documents;
     for (const auto& name : names) {
         auto* const agent = keeper_.agent(name);

@@ -26,4 +26,16 @@ auto to_set(const Range& range, Project project) {
     return all;
 }
 
+// Takes only the elements for which `keep(element)` is true.
+template <class Range, class Keep, class Project = std::identity>
+auto to_vector_if(const Range& range, Keep keep, Project project = {}) {
+    std::vector<std::decay_t<decltype(std::invoke(project, *range.begin()))>> all;
+    for (const auto& element : range) {
+        if (std::invoke(keep, element)) {
+            all.push_back(std::invoke(project, element));
+        }
+    }
+    return all;
+}
+
 }  // namespace ballast

@@ -37,10 +37,8 @@ class Conversation {
 
     // What the broker itself works by; none named: all.
     net::awaitable<Result<Entries>> settings(const BrokerSettings& named) {
-        std::vector<std::string> names;
-        for (const auto& setting : named) {
-            names.push_back(as_kafka_takes_it(setting).name);
-        }
+        auto names =
+            to_vector(named, [&](const auto& setting) { return as_kafka_takes_it(setting).name; });
         return describe(std::move(names), false);
     }
 

@@ -1,4 +1,5 @@
 #include "coordinator/agents/partition_visitors.hpp"
+#include "common/base/collect.hpp"
 
 #include <algorithm>
 
@@ -10,13 +11,8 @@ namespace {
 // (KafkaController.onPartitionReassignment).
 std::vector<std::int32_t> those_in(const std::vector<std::int32_t>& replicas,
                                    const std::vector<std::int32_t>& ids) {
-    std::vector<std::int32_t> both;
-    for (const auto replica : replicas) {
-        if (std::ranges::find(ids, replica) != ids.end()) {
-            both.push_back(replica);
-        }
-    }
-    return both;
+    return to_vector_if(
+        replicas, [&](const auto replica) { return std::ranges::find(ids, replica) != ids.end(); });
 }
 
 }  // namespace

@@ -4,7 +4,9 @@
 
 #include <algorithm>
 #include <iterator>
+#include <ranges>
 
+#include "common/base/collect.hpp"
 #include "common/base/plural.hpp"
 #include "common/base/setting_value.hpp"
 
@@ -37,13 +39,8 @@ Settings other_than(const Settings& present, const Settings& wanted) {
 
 template <class Map>
 std::vector<typename Map::key_type> only_in(const Map& present, const Map& wanted) {
-    std::vector<typename Map::key_type> keys;
-    for (const auto& [key, value] : present) {
-        if (!wanted.contains(key)) {
-            keys.push_back(key);
-        }
-    }
-    return keys;
+    return to_vector_if(std::views::keys(present),
+                        [&](const auto& key) { return !wanted.contains(key); });
 }
 
 // Exports of earlier releases can have them.

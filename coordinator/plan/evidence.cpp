@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "common/base/collect.hpp"
 #include "coordinator/model/node_symptoms.hpp"
 
 namespace ballast::coordinator {
@@ -143,13 +144,9 @@ std::vector<Blocker> missing_facts(const ClusterView& view) {
 }
 
 std::vector<const NodeView*> nodes_of(const ClusterView& view, Role role) {
-    std::vector<const NodeView*> nodes;
-    for (const auto& node : view.nodes) {
-        if (node.role == role) {
-            nodes.push_back(&node);
-        }
-    }
-    return nodes;
+    return to_vector_if(
+        view.nodes, [&](const auto& node) { return node.role == role; },
+        [](const auto& node) { return &node; });
 }
 
 Blocker not_heard(const NodeView& node) {

@@ -27,6 +27,7 @@
 #include <tuple>
 #include <utility>
 
+#include "common/base/collect.hpp"
 #include "common/document/members.hpp"
 #include "common/document/protocol_version.hpp"
 #include "coordinator/guard/quorum_effects.hpp"
@@ -97,12 +98,9 @@ Result<void> check_majority_lost(const LogSurvey& survey,
                     "the metadata log names no voters; a static quorum cannot be recovered",
                     "STATIC_QUORUM");
     }
-    std::vector<std::string> intact;
-    for (const auto& node : survey) {
-        if (has_voting_disk(node, newest)) {
-            intact.push_back(node.node);
-        }
-    }
+    auto intact = to_vector_if(
+        survey, [&](const auto& node) { return has_voting_disk(node, newest); },
+        [](const auto& node) { return node.node; });
     if (2 * intact.size() > newest.voters.size()) {
         return fail(ErrorKind::refused,
                     fmt::format("a majority of the voters still have their disks; start {} instead",

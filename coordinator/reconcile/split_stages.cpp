@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/base/collect.hpp"
 #include "coordinator/plan/changes/migration.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
@@ -18,13 +19,10 @@ namespace {
 constexpr std::string_view kRemoveVotesStage = "remove-voters";
 
 std::vector<std::string> brokers_with_votes(const ClusterView& view) {
-    std::vector<std::string> names;
-    for (const auto* const broker : nodes_of(view, Role::kafka)) {
-        if (find_voter(view, broker->id) != nullptr) {
-            names.push_back(broker->name);
-        }
-    }
-    return names;
+    return to_vector_if(
+        nodes_of(view, Role::kafka),
+        [&](const auto* const broker) { return find_voter(view, broker->id) != nullptr; },
+        [](const auto* const broker) { return broker->name; });
 }
 
 Decision await_voters() {

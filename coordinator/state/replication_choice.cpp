@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "common/base/bytes.hpp"
+#include "common/base/collect.hpp"
 #include "common/base/files.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/replication_password.hpp"
@@ -28,13 +29,9 @@ bool keeps_to_plaintext(const NodeFolder& node) {
 
 Result<std::vector<NodeFolder>> brokers_of(const ClusterFolder& folder) {
     TRY(const auto nodes, read_nodes(folder));
-    std::vector<NodeFolder> brokers;
-    for (const auto& node : nodes) {
-        if (node.role == Role::kafka) {
-            brokers.push_back(folder.node(node.name));
-        }
-    }
-    return brokers;
+    return to_vector_if(
+        nodes, [](const auto& node) { return node.role == Role::kafka; },
+        [&](const auto& node) { return folder.node(node.name); });
 }
 
 // One file is the choice, empty as long as it is plaintext, and each node has a link to it: so they

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <algorithm>
 #include "common/agent_api/at_once.hpp"
+#include "common/base/collect.hpp"
 #include "common/base/text.hpp"
 #include "common/net/blocking.hpp"
 #include "common/net/pause.hpp"
@@ -192,12 +193,8 @@ class StateKeeper {
             return node.generation.value_or(state_.generation) < state_.generation &&
                    is_fresh(view(), node.heard) && view().now >= retry_at_[node.name];
         };
-        std::vector<std::string> names;
-        for (const auto& node : view().nodes) {
-            if (lags(node)) {
-                names.push_back(node.name);
-            }
-        }
+        auto names = to_vector_if(
+            view().nodes, [&](const auto& node) { return lags(node); }, &NodeView::name);
         // A crash or a bundle's installation can leave the two files different for a while.
         if (names.empty() ||
             (!state_.members.empty() && !matching_members(own_.document, {state_.members}))) {

@@ -8,6 +8,7 @@
 #include <map>
 #include <set>
 
+#include "common/base/collect.hpp"
 #include "common/base/display_width.hpp"
 #include "common/base/shell_word.hpp"
 #include "common/base/utf8.hpp"
@@ -118,19 +119,14 @@ void limit_group_findings(std::vector<Notice>& notices, std::string_view others)
 }
 
 std::vector<Notice> stalled_group_notices(const std::vector<GroupLag>& groups) {
-    std::vector<const GroupLag*> stalled;
-    for (const auto& group : groups) {
-        if (!group.stalls.empty()) {
-            stalled.push_back(&group);
-        }
-    }
+    auto stalled = to_vector_if(
+        groups, [](const auto& group) { return !group.stalls.empty(); },
+        [](const auto& group) { return &group; });
     // An old stall must not hide a new one.
     std::ranges::sort(stalled, {},
                       [](const GroupLag* group) { return std::pair(group->stalled, group); });
-    std::vector<Notice> notices;
-    for (const auto* const group : stalled) {
-        notices.push_back(stalled_notice(*group));
-    }
+    auto notices =
+        to_vector(stalled, [&](const auto* const group) { return stalled_notice(*group); });
     limit_group_findings(notices, "groups are stalled, which `ballast group list --stalled` shows");
     return notices;
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "common/base/collect.hpp"
 #include "coordinator/admin/groups/end_offsets.hpp"
 #include "coordinator/admin/topics/open_transactions.hpp"
 #include "coordinator/usage/group_findings.hpp"
@@ -32,10 +33,7 @@ void find_holding_transactions(AskedBrokers& brokers, std::vector<GroupLag>& gro
     }
     std::ranges::sort(stalls, {}, [](const auto* one) { return std::pair(one->stalled, one); });
     stalls.resize(std::min(stalls.size(), 2 * kMostGroupFindings));
-    std::set<std::string> topics;
-    for (const auto* const stall : stalls) {
-        topics.insert(stall->topic);
-    }
+    auto topics = to_set(stalls, [](const auto* const stall) { return stall->topic; });
     if (topics.empty()) {
         return;
     }

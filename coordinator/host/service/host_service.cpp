@@ -6,6 +6,7 @@
 #include <set>
 #include <tuple>
 
+#include "common/base/collect.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "common/document/document.hpp"
@@ -321,10 +322,7 @@ Result<void> HostService::work() {
     failed_starts_.clear();
     TRY_VOID(keep_host_key(folder_, assignment_.trust, ask_));
     TRY_VOID(store_members());
-    std::set<std::string> names;
-    for (const auto& entry : assignment_.nodes) {
-        names.insert(entry.first);
-    }
+    auto names = to_set(assignment_.nodes, [](const auto& entry) { return entry.first; });
     for (const auto& entry : assignment_.requests) {
         names.insert(entry.first);
     }

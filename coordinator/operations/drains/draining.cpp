@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 #include <algorithm>
 #include <ranges>
+#include "common/base/collect.hpp"
 #include "coordinator/operations/clients/canaries.hpp"
 #include "coordinator/operations/drains/drain_survey.hpp"
 #include "coordinator/operations/leaders/handover.hpp"
@@ -270,11 +271,8 @@ DrainStep tend_drains(OperationBook& book, DrainWatch& watch, const Situation& n
     if (std::exchange(watch.basis, basis) == basis || basis.drains.empty()) {
         return {};
     }
-    std::vector<Drain> drains;
-    drains.reserve(basis.drains.size());
-    for (const auto& state : basis.drains) {
-        drains.push_back(drain_of(*book.find(state.id)));
-    }
+    auto drains =
+        to_vector(basis.drains, [&](const auto& state) { return drain_of(*book.find(state.id)); });
     if (const auto* const worker = book.worker(); worker != nullptr && worker->moves.all) {
         const auto stored = sum_of_revisions(drains);
         OriginalOrders(drains).follow(worker->moves);

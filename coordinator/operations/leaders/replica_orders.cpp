@@ -1,6 +1,7 @@
 #include "coordinator/operations/leaders/replica_orders.hpp"
 
 #include <algorithm>
+#include "common/base/collect.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
 
@@ -37,11 +38,8 @@ bool is_canary(const PartitionTable& table, std::size_t place) {
 }
 
 std::vector<std::int32_t> replica_ids(const PartitionTable& table, std::size_t place) {
-    std::vector<std::int32_t> ids;
-    for (const auto broker : table.replicas(place)) {
-        ids.push_back(table.brokers()[broker]);
-    }
-    return ids;
+    return to_vector(table.replicas(place),
+                     [&](const auto broker) { return table.brokers()[broker]; });
 }
 
 std::optional<std::size_t> rotation_between(std::vector<std::int32_t> from,

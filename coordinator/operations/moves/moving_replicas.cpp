@@ -7,6 +7,7 @@
 #include <set>
 #include <utility>
 
+#include "common/base/collect.hpp"
 #include "common/base/plural.hpp"
 #include "common/base/units.hpp"
 #include "coordinator/operations/leaders/leaders_return.hpp"
@@ -356,11 +357,8 @@ void follow(std::set<std::string> topics, const Moves& moves, const MoveSurvey& 
 
 std::set<std::string> topics_at(const PartitionTable& table,
                                 const std::vector<std::size_t>& places) {
-    std::set<std::string> topics;
-    for (const auto place : places) {
-        topics.insert(table.topics()[table.at(place).topic].name);
-    }
-    return topics;
+    return to_set(places,
+                  [&](const auto place) { return table.topics()[table.at(place).topic].name; });
 }
 
 // One snapshot is no proof that a cancel or a pause is finished: it may be older than the last

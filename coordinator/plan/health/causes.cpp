@@ -225,12 +225,7 @@ class CauseFinder {
 
 std::vector<CauseIndex> find_causes(const ClusterView& view, std::span<const Finding> findings) {
     const CauseFinder finder(view, findings);
-    std::vector<CauseIndex> causes;
-    causes.reserve(findings.size());
-    for (const auto& finding : findings) {
-        causes.push_back(finder.cause_of(finding));
-    }
-    return causes;
+    return to_vector(findings, [&](const auto& finding) { return finder.cause_of(finding); });
 }
 
 }  // namespace ballast::coordinator

@@ -10,6 +10,7 @@
 #include <tuple>
 
 #include "common/agent_api/symptoms.hpp"
+#include "common/base/collect.hpp"
 #include "common/base/first_few.hpp"
 #include "common/base/plural.hpp"
 #include "common/base/shell_word.hpp"
@@ -182,10 +183,7 @@ void add_throttled_clients(const ClusterView& view, std::vector<Finding>& findin
             }
         }
     }
-    std::vector<const std::pair<Client, std::set<std::string>>*> ordered;
-    for (const auto& entry : throttled) {
-        ordered.push_back(&entry.second);
-    }
+    auto ordered = to_vector(throttled, [](const auto& entry) { return &entry.second; });
     std::ranges::sort(ordered, std::greater(), [](const auto* one) { return one->first.delay; });
     ordered.resize(std::min(ordered.size(), kMostClientFindings));
     for (const auto* const one : ordered) {

@@ -116,11 +116,8 @@ std::vector<Finding> stray_findings(const ClusterView& view) {
         findings.back().next_step =
             "upgrade the agents, so that the coordinator can read and compare their configuration";
     }
-    std::vector<std::string> settings;
-    settings.reserve(view.strays.settings.size());
-    for (const auto& setting : view.strays.settings) {
-        settings.push_back("kafka.config." + setting.first);
-    }
+    auto settings = to_vector(view.strays.settings,
+                              [](const auto& setting) { return "kafka.config." + setting.first; });
     if (!settings.empty()) {
         const auto brokers = to_vector(nodes_of(view, Role::kafka), &NodeView::name);
         findings.push_back(stray_finding(brokers, settings));

@@ -224,12 +224,9 @@ class ReplicaMover {
     // Brokers at one end of each rack's order; that of `home` first, since a replica that stays in
     // its rack breaks no rule.
     std::vector<BrokerIndex> ends(bool fullest, BrokerIndex home) const {
-        std::vector<std::pair<double, BrokerIndex>> found;
-        for (const auto& rack : now_.racks()) {
-            if (!rack.empty()) {
-                found.push_back(fullest ? *rack.rbegin() : *rack.begin());
-            }
-        }
+        auto found = to_vector_if(
+            now_.racks(), [](const auto& rack) { return !rack.empty(); },
+            [&](const auto& rack) { return fullest ? *rack.rbegin() : *rack.begin(); });
         std::ranges::sort(found, [&](const auto& one, const auto& other) {
             const bool one_is_near = in_.brokers[one.second].rack == in_.brokers[home].rack;
             const bool other_is_near = in_.brokers[other.second].rack == in_.brokers[home].rack;

@@ -9,6 +9,7 @@
 
 #include "common/agent_api/members.hpp"
 #include "common/base/bytes.hpp"
+#include "common/base/collect.hpp"
 #include "common/base/files.hpp"
 #include "common/cluster/replication_password.hpp"
 #include "common/net/address.hpp"
@@ -210,13 +211,9 @@ Result<ClusterNodes> read_members(const ClusterFolder& folder) {
 }
 
 std::vector<std::string> members_at(const ClusterNodes& members, const std::string& address) {
-    std::vector<std::string> names;
-    for (const auto& node : members.nodes) {
-        if (node.address == address) {
-            names.push_back(node.name);
-        }
-    }
-    return names;
+    return to_vector_if(
+        members.nodes, [&](const auto& node) { return node.address == address; },
+        &ClusterNode::name);
 }
 
 bool has_same_placement(const ClusterNodes& one, const ClusterNodes& other) {

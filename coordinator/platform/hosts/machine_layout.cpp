@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include <set>
+#include "common/base/collect.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/document/migration.hpp"
@@ -74,12 +75,9 @@ Result<std::map<std::string, std::string>> machine_of_each(const std::vector<Clu
             }
         }
     }
-    std::vector<std::string> missing;
-    for (const auto& node : nodes) {
-        if (!machine_of.contains(node.name)) {
-            missing.push_back(node.name);
-        }
-    }
+    auto missing = to_vector_if(
+        nodes, [&](const auto& node) { return !machine_of.contains(node.name); },
+        [](const auto& node) { return node.name; });
     return missing.empty() ? Result<std::map<std::string, std::string>>(std::move(machine_of))
                            : fail(ErrorKind::invalid,
                                   fmt::format("no host is assigned to {}: list each node under "

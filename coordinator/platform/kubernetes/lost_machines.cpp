@@ -4,6 +4,7 @@
 
 #include <map>
 
+#include "common/base/collect.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/platform/kubernetes/kubernetes_api.hpp"
@@ -31,13 +32,10 @@ bool has_silent_kubelet(const Json::Value& pod, WallTime now) {
 }  // namespace
 
 std::vector<std::string> claims_of_pod(const Json::Value& pod) {
-    std::vector<std::string> claims;
-    for (const auto& volume : pod["spec"]["volumes"]) {
-        if (volume.isMember("persistentVolumeClaim")) {
-            claims.push_back(volume["persistentVolumeClaim"]["claimName"].asString());
-        }
-    }
-    return claims;
+    return to_vector_if(
+        pod["spec"]["volumes"],
+        [](const auto& volume) { return volume.isMember("persistentVolumeClaim"); },
+        [](const auto& volume) { return volume["persistentVolumeClaim"]["claimName"].asString(); });
 }
 
 std::vector<Notice> lost_machine_notices(const PodObjects& objects, const ClusterView& view) {

@@ -7,6 +7,7 @@
 #include <optional>
 #include <utility>
 
+#include "common/base/collect.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/platform/platform.hpp"
@@ -82,12 +83,9 @@ ReleaseVerdict judge_release(const ReleaseFacts& facts) {
         const auto found = std::ranges::find(notices, outlook, &Notice::outlook);
         return found == notices.end() ? nullptr : &*found;
     };
-    std::vector<std::string> refusals;
-    for (const auto& notice : notices) {
-        if (notice.outlook == Outlook::refused) {
-            refusals.push_back(sentence_of(notice));
-        }
-    }
+    auto refusals = to_vector_if(
+        notices, [](const auto& notice) { return notice.outlook == Outlook::refused; },
+        [&](const auto& notice) { return sentence_of(notice); });
     if (!refusals.empty()) {
         return {ReleaseState::failed, join(refusals, "\n")};
     }

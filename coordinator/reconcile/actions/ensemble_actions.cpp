@@ -6,6 +6,7 @@
 
 #include "common/agent_api/at_once.hpp"
 #include "common/agent_api/ensemble.hpp"
+#include "common/base/collect.hpp"
 #include "coordinator/reconcile/actions/action.hpp"
 #include "coordinator/reconcile/member_stages.hpp"
 
@@ -73,12 +74,9 @@ Result<ActionReport> tell_ensemble(const ActionContext& context, const Operation
     std::erase_if(nodes, [&](const NodeIdentity& node) {
         return std::ranges::count(operation.staged->goal.leaving, node.name) != 0;
     });
-    std::vector<ZooKeeperPeer> servers;
-    for (const auto& node : nodes) {
-        if (node.role == Role::zookeeper) {
-            servers.push_back({node.id, node.address});
-        }
-    }
+    auto servers = to_vector_if(
+        nodes, [](const auto& node) { return node.role == Role::zookeeper; },
+        [](const auto& node) { return ZooKeeperPeer{node.id, node.address}; });
     const auto answers = agent_api::ask_each<void>(
         context.cluster.agents, nodes, [&](agent_api::Agent& agent, std::size_t /*index*/) {
             return agent_api::tell_peers(agent, {.zookeepers = servers}, agent_api::kCommandLimit);

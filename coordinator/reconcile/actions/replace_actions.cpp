@@ -7,6 +7,7 @@
 
 #include "common/agent_api/at_once.hpp"
 #include "common/base/bytes.hpp"
+#include "common/base/collect.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "common/kafka/broker_questions.hpp"
@@ -100,12 +101,7 @@ Result<LossSurvey> survey_loss(const ActionContext& context, const NodeIdentity&
 }
 
 std::vector<std::string> offline_brokers(const LostReplicas& lost) {
-    std::vector<std::string> names;
-    names.reserve(lost.away_brokers.size());
-    for (const auto id : lost.away_brokers) {
-        names.push_back(node_name(Role::kafka, id));
-    }
-    return names;
+    return to_vector(lost.away_brokers, [&](const auto id) { return node_name(Role::kafka, id); });
 }
 
 std::string offline_replicas_text(const std::string& node, const LostReplicas& lost) {

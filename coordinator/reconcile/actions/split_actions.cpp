@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "common/agent_api/at_once.hpp"
+#include "common/base/collect.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/ports.hpp"
 #include "common/kafka/broker_registrations.hpp"
@@ -88,13 +89,10 @@ std::vector<Result<std::string>> read_from_brokers(const ActionContext& context,
                 {.agent = agent, .broker = brokers[index].id, .limit = agent_api::kCommandLimit},
                 key, {});
         });
-    std::vector<Result<std::string>> values;
-    values.reserve(settings.size());
-    for (const auto& setting : settings) {
-        values.push_back(setting ? Result<std::string>(setting->value.value_or(""))
-                                 : std::unexpected(setting.error()));
-    }
-    return values;
+    return to_vector(settings, [](const auto& setting) {
+        return setting ? Result<std::string>(setting->value.value_or(""))
+                       : std::unexpected(setting.error());
+    });
 }
 
 std::vector<ActionRow> split_actions() {
