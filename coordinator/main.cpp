@@ -104,11 +104,7 @@ Result<Coordinator::Inputs> load(const RunVerb& verb) {
     const auto& folder = verb.node_dir;
     const auto file = folder / file_name::kCoordinator;
     TRY(const auto text, read_file(file));
-    auto identity = parse_coordinator_identity(text);
-    if (!identity) {
-        return std::unexpected(in_context(std::move(identity).error(), file.string()));
-    }
-    inputs.identity = *std::move(identity);
+    TRY(inputs.identity, in_context(parse_coordinator_identity(text), file.string()));
     inputs.tokens = folder / "token";
     inputs.deployment = deployment_of(verb);
     inputs.chart_throttle = verb.throttle;

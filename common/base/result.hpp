@@ -43,6 +43,14 @@ using Result = std::expected<T, Error>;
     return error;
 }
 
+template <class T>
+[[nodiscard]] Result<T> in_context(Result<T> result, const std::string& where) {
+    if (!result) {
+        result.error() = in_context(std::move(result).error(), where);
+    }
+    return result;
+}
+
 }  // namespace ballast
 
 #define BALLAST_CONCAT_(a, b) a##b

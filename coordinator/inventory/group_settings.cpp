@@ -29,12 +29,10 @@ boost::asio::awaitable<Result<std::map<std::string, GroupSettings>>> read_group_
         }
         CO_TRY(auto answer, co_await ask_configs(exchange, std::move(request), limit));
         for (auto& group : answer) {
-            if (const auto read = kafka::check_error(group.error, group.message); !read) {
-                co_return std::unexpected(in_context(
-                    read.error(),
-                    fmt::format("cannot read the settings of group {}, which need Kafka 4",
-                                group.resource.name)));
-            }
+            CO_TRY_VOID(
+                in_context(kafka::check_error(group.error, group.message),
+                           fmt::format("cannot read the settings of group {}, which need Kafka 4",
+                                       group.resource.name)));
             found[group.resource.name] = std::move(group.entries);
         }
     }

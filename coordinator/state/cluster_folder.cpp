@@ -63,11 +63,7 @@ Result<ClusterRecord> read_record(const ClusterFolder& folder) {
     if (!text) {
         return std::unexpected(text.error());
     }
-    auto record = agent_api::read_message<ClusterRecord>(*text);
-    if (!record) {
-        return std::unexpected(in_context(record.error(), folder.record().string()));
-    }
-    return record;
+    return in_context(agent_api::read_message<ClusterRecord>(*text), folder.record().string());
 }
 
 std::string to_json(const ClusterRecord& record) {

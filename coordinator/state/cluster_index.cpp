@@ -89,14 +89,10 @@ Result<std::vector<IndexEntry>> ClusterIndex::load() const {
         }
         return std::unexpected(text.error());
     }
-    auto entries = agent_api::read_message<std::vector<IndexEntry>>(*text);
-    if (!entries) {
-        return std::unexpected(
-            in_context(entries.error(), file().string() +
-                                            " is corrupt (you can delete it, but clusters created "
-                                            "with --dir can then be found only with --dir)"));
-    }
-    return entries;
+    return in_context(agent_api::read_message<std::vector<IndexEntry>>(*text),
+                      file().string() +
+                          " is corrupt (you can delete it, but clusters created "
+                          "with --dir can then be found only with --dir)");
 }
 
 Result<void> ClusterIndex::store(const std::vector<IndexEntry>& entries) {

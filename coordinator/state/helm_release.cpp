@@ -74,12 +74,8 @@ Result<std::optional<HelmRelease>> read_release(const ClusterFolder& folder) {
     if (!text && text.error().kind == ErrorKind::not_found) {
         return std::nullopt;
     }
-    auto release = text ? parse_release(*text) : std::unexpected(text.error());
-    if (!release) {
-        return std::unexpected(
-            in_context(std::move(release).error(), release_file(folder).string()));
-    }
-    return *std::move(release);
+    return in_context(text ? parse_release(*text) : std::unexpected(text.error()),
+                      release_file(folder).string());
 }
 
 Result<void> check_is_local(const ClusterFolder& folder, LocalCommand command) {

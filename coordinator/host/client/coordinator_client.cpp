@@ -227,9 +227,7 @@ Result<Coordinator> find_coordinator(const ClusterFolder& folder) {
         coordinator.endpoint.address = loopback_of(address);
         return {};
     };
-    if (auto done = read(); !done) {
-        return std::unexpected(in_context(std::move(done).error(), file.string()));
-    }
+    TRY_VOID(in_context(read(), file.string()));
     coordinator.endpoint.port = ports::kCoordinator;
     const auto site = site_of(folder);
     coordinator.deployment = site.deployment;

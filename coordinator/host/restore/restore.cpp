@@ -79,11 +79,8 @@ Result<std::vector<FileLock>> lock_for_restore(const ClusterFolder& folder) {
         if (!is_present(file.parent_path())) {
             continue;
         }
-        auto lock = FileLock::take(file);
-        if (!lock) {
-            return std::unexpected(in_context(lock.error(), "cannot restore now"));
-        }
-        locks.push_back(*std::move(lock));
+        TRY(auto lock, in_context(FileLock::take(file), "cannot restore now"));
+        locks.push_back(std::move(lock));
     }
     return locks;
 }

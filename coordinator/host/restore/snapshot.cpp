@@ -47,11 +47,7 @@ Result<void> add_current_state(const ClusterFolder& folder, const CoordinatorGet
                                Backup& backup) {
     TRY(const auto current, journaled_configuration(backup.journal));
     TRY(const auto prepared, read_cluster_document(folder));
-    const auto hosts = get("/v1/hosts");
-    if (!hosts) {
-        return std::unexpected(in_context(hosts.error(), "cannot save the members"));
-    }
-    const auto& listed = *hosts;
+    TRY(const auto listed, in_context(get("/v1/hosts"), "cannot save the members"));
     const auto has_same_nodes = [&](Role role) {
         return ids_of(current, role) == ids_of(prepared, role);
     };
@@ -94,11 +90,8 @@ Result<void> add_remote_inventories(const CoordinatorGet& get, Snapshot& snapsho
 
 // With several hosts, the coordinator has the current CA, the named tokens and the users.
 Result<void> add_remote_secrets(const CoordinatorGet& get, Backup& backup) {
-    const auto answer = get("/v1/secrets");
-    if (!answer) {
-        return std::unexpected(in_context(answer.error(), "cannot save the keys and users"));
-    }
-    TRY(auto files, decode_owned_files(*answer));
+    TRY(const auto answer, in_context(get("/v1/secrets"), "cannot save the keys and users"));
+    TRY(auto files, decode_owned_files(answer));
     TRY(backup.journal, with_owned_files(backup.journal, files));
     // A restore on this host may have left hosts and tokens that were removed since.
     std::erase_if(backup.files, [&](const auto& file) {

@@ -146,13 +146,9 @@ Result<void> start_as_coordinator(const JoinOutcome& site, JoinedHost host, Mach
     SystemProcesses processes;
     TRY_VOID(HostNodeControl(home, site.user, site.with_systemd, processes)
                  .start({.cluster = site.cluster, .coordinator = true}));
-    if (const auto answered =
-            run_here(await_coordinator(loopback_of(host.address), clock, clock.steady() + kStarts));
-        !answered) {
-        return std::unexpected(in_context(
-            answered.error(),
-            "the coordinator did not start; see " + home.coordinator().agent_log().string()));
-    }
+    TRY_VOID(in_context(
+        run_here(await_coordinator(loopback_of(host.address), clock, clock.steady() + kStarts)),
+        "the coordinator did not start; see " + home.coordinator().agent_log().string()));
     TRY_VOID(start_host_service(site));
     return with_privileges([&]() -> Result<void> {
         TRY_VOID(add_cluster_from(operator_files_in(files)));

@@ -248,10 +248,8 @@ Result<JoinOutcome> join_cluster(const JoinOptions& options) {
     TRY_VOID(write_file_durably(files.url(), options.url, kPrivateFile));
     TRY_VOID(write_file_durably(files.trusted(), pinned.trusted, kPrivateFile));
     TRY_VOID(write_file_durably(files.credentials(), certificate + request.key, kPrivateFile));
-    if (auto started = start_host_service(joined); !started) {
-        return std::unexpected(
-            in_context(started.error(), "the host has joined, but its service did not start"));
-    }
+    TRY_VOID(in_context(start_host_service(joined),
+                        "the host has joined, but its service did not start"));
     return joined;
 }
 

@@ -33,8 +33,7 @@ Result<BundleSet> read_bundle_set(const std::filesystem::path& directory) {
         return text.error().kind == ErrorKind::not_found ? Result<BundleSet>()
                                                          : std::unexpected(text.error());
     }
-    const auto set = parse_bundle_set(*text);
-    return set ? set : std::unexpected(in_context(set.error(), file.string()));
+    return in_context(parse_bundle_set(*text), file.string());
 }
 
 Result<void> check_not_older(const BundleSet& offered, const BundleSet& installed) {

@@ -137,8 +137,7 @@ Result<JoinedHost> read_host(const ClusterFolder& folder, const std::string& nam
                     "no host named " + name + " has joined; `ballast hosts` lists the hosts");
     }
     TRY(const auto text, read_file(file));
-    const auto host = parse_joined_host(name, text);
-    return host ? host : std::unexpected(in_context(host.error(), file.string()));
+    return in_context(parse_joined_host(name, text), file.string());
 }
 
 void add_report(const ClusterFolder& folder, JoinedHost& host) {

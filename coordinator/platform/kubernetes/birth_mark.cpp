@@ -55,11 +55,9 @@ Result<BirthMark> read_birth_mark(const Json::Value& config_map) {
         }
         mark.files.document = *std::move(document);
     }
-    auto nodes = parse_cluster_nodes(data.get(file_name::kNodes, "").asString());
-    if (!nodes) {
-        return std::unexpected(in_context(std::move(nodes).error(), name + file_name::kNodes));
-    }
-    mark.files.nodes = *std::move(nodes);
+    TRY(mark.files.nodes,
+        in_context(parse_cluster_nodes(data.get(file_name::kNodes, "").asString()),
+                   name + file_name::kNodes));
     mark.oldest_kafka = data.get(kOldestKafka, "").asString();
     mark.cancelled_scaling = data.get(kCancelledScaling, "").asString();
     mark.joined = read_joined(data.get(kJoined, "").asString());

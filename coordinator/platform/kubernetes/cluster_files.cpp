@@ -71,11 +71,7 @@ Result<ClusterFiles> parse_cluster_files(const std::string& document, const std:
         TRY_VOID(check_no_new_secret(files.document, known, document_file));
     }
     TRY_VOID(check_name(files.document.name, cluster, document_file));
-    auto nodes = parse_cluster_nodes(nodes_text);
-    if (!nodes) {
-        return std::unexpected(in_context(std::move(nodes).error(), nodes_file));
-    }
-    files.nodes = *std::move(nodes);
+    TRY(files.nodes, in_context(parse_cluster_nodes(nodes_text), nodes_file));
     TRY_VOID(check_name(files.nodes.cluster, cluster, nodes_file));
     if (files.nodes.coordinator.empty()) {
         return fail(

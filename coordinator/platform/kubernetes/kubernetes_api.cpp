@@ -108,13 +108,10 @@ Result<KubernetesApi::Place> KubernetesApi::place_of_pod() {
 }
 
 Result<KubernetesApi> KubernetesApi::open(Place place) {
-    auto name_space = read_file(place.account / "namespace", kSmallFile);
-    if (!name_space) {
-        return std::unexpected(in_context(
-            std::move(name_space).error(),
-            "the pod has no service account (automountServiceAccountToken must be true)"));
-    }
-    return KubernetesApi(std::move(place), std::string(trim(*name_space)));
+    TRY(auto name_space,
+        in_context(read_file(place.account / "namespace", kSmallFile),
+                   "the pod has no service account (automountServiceAccountToken must be true)"));
+    return KubernetesApi(std::move(place), std::string(trim(name_space)));
 }
 
 net::awaitable<Result<Json::Value>> KubernetesApi::ask(KubernetesCall call) const {

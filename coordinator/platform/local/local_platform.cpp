@@ -135,13 +135,10 @@ class LocalPlatform final : public Platform {
             return text.error().kind == ErrorKind::not_found ? Result<void>()
                                                              : std::unexpected(text.error());
         }
-        const auto moved = read_kept_operations(*text);
-        if (!moved) {
-            return std::unexpected(in_context(moved.error(), file.string()));
-        }
+        TRY(const auto moved, in_context(read_kept_operations(*text), file.string()));
         TRY(const auto root, parse_json(*text, {.bytes = std::size_t{16} << 20U}));
-        if (moved->epoch > journal.kept.epoch || journal.kept.epoch == 0) {
-            TRY_VOID(import_journal(journal, *moved, root));
+        if (moved.epoch > journal.kept.epoch || journal.kept.epoch == 0) {
+            TRY_VOID(import_journal(journal, moved, root));
         }
         TRY_VOID(take_revisions(cluster(), root));
         TRY(journal.kept, journal.store->load());

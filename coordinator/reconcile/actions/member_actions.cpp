@@ -30,9 +30,7 @@ MemberChange member_change(const ActionContext& context, const Goal& goal) {
 template <class Call>
 Result<void> for_each_node(const Action& action, Call call) {
     for (const auto& name : action.nodes) {
-        if (auto done = call(name); !done) {
-            return std::unexpected(in_context(std::move(done).error(), name));
-        }
+        TRY_VOID(in_context(call(name), name));
     }
     return {};
 }

@@ -64,11 +64,8 @@ Result<NodeIdentity> replaced_node(const ActionContext& context, const Goal& goa
 }
 
 Result<agent_api::NodeReport> ask_replaced(const ActionContext& context, const NodeIdentity& node) {
-    auto report = std::move(agent_api::ask_nodes(context.cluster.agents, {node}).front());
-    if (!report) {
-        return std::unexpected(in_context(report.error(), "its agent is not responding"));
-    }
-    return report;
+    return in_context(std::move(agent_api::ask_nodes(context.cluster.agents, {node}).front()),
+                      "its agent is not responding");
 }
 
 // A broker with several disks may have lost only one of them.
