@@ -316,23 +316,14 @@ int Coordinator::run() {
     }
     attend_to_platform();
     if (in_.deployment != Deployment::kubernetes) {  // There, the journal is in a ConfigMap.
-        net::co_spawn(loop_,
-                      watch_own_disk(upkeep_parts(NoticesOf::own_disk), in_.tokens.parent_path()),
-                      rethrow_failure);
+        spawn(watch_own_disk(upkeep_parts(NoticesOf::own_disk), in_.tokens.parent_path()));
     }
-    net::co_spawn(loop_, keep_lag(loop_, api_, api_.usage, upkeep_parts(NoticesOf::lag)),
-                  rethrow_failure);
-    net::co_spawn(
-        loop_,
-        keep_late_transactions(loop_, api_, upkeep_parts(NoticesOf::transactions).set_notices),
-        rethrow_failure);
-    net::co_spawn(
-        loop_, keep_mirrors(loop_, api_, api_.usage, upkeep_parts(NoticesOf::mirrors).set_notices),
-        rethrow_failure);
-    net::co_spawn(loop_, keep_load_history(api_, api_.usage), rethrow_failure);
-    net::co_spawn(loop_, keep_topic_use(api_, api_.usage), rethrow_failure);
-    net::co_spawn(loop_, run_reconciler(api_, [this] { return settings_.catch_up(); }),
-                  rethrow_failure);
+    spawn(keep_lag(loop_, api_, api_.usage, upkeep_parts(NoticesOf::lag)));
+    spawn(keep_late_transactions(loop_, api_, upkeep_parts(NoticesOf::transactions).set_notices));
+    spawn(keep_mirrors(loop_, api_, api_.usage, upkeep_parts(NoticesOf::mirrors).set_notices));
+    spawn(keep_load_history(api_, api_.usage));
+    spawn(keep_topic_use(api_, api_.usage));
+    spawn(run_reconciler(api_, [this] { return settings_.catch_up(); }));
     if (in_.init_fd) {
         talk_to_init(*in_.init_fd);
     }
@@ -349,47 +340,41 @@ int Coordinator::run() {
 }
 
 void Coordinator::attend_to_platform() {
-    net::co_spawn(
-        loop_,
-        in_.platform->attend(
-            {.disk = disk_,
-             .view = [this]() -> const ClusterView& { return keeper_.view(); },
-             .tell = [this](const std::string& event) { tell(event); },
-             .set_notices =
-                 [this](std::vector<Notice> notices) {
-                     set_notices(NoticesOf::platform, std::move(notices));
-                 },
-             .reload = [this](const std::string& identity) { reload_identity(identity); },
-             .start_anew = [this](const std::string& why) { end(0, why); },
-             .begin =
-                 [this](OperationRequest wanted) { return begin_for_chart(std::move(wanted)); },
-             .scale =
-                 [this](Role role, int count, OperationRequest request) {
-                     return scale_for_chart(role, count, std::move(request));
-                 },
-             .active = [this] { return first_unfinished(std::as_const(operations_).book()); },
-             .cancel = [this](std::string id) { return cancel_for_chart(std::move(id)); },
-             .offer = [this](std::string document) { return offer_to_all(std::move(document)); },
-             .book = [this]() -> const OperationBook& { return std::as_const(operations_).book(); },
-             .restore_vote =
-                 [this](std::string node, std::string key) {
-                     return restore_vote(std::move(node), std::move(key));
-                 },
-             .release =
-                 [this](std::set<std::string> nodes) {
-                     departures_.set_released(std::move(nodes));
-                 },
-             .features = [this] { return read_features(); },
-             .store_declarations =
-                 [this](const document::Declarations& declared, ChartValues values) {
-                     return store_chart_declarations(stored_cluster(), declared, values);
-                 },
-             .scale_pools =
-                 [this](const document::Kafka& wanted, OperationRequest request) {
-                     return scale_pools_for_chart(wanted, std::move(request));
-                 },
-             .node_documents = [this] { return read_node_documents(); }}),
-        rethrow_failure);
+    spawn(in_.platform->attend(
+        {.disk = disk_,
+         .view = [this]() -> const ClusterView& { return keeper_.view(); },
+         .tell = [this](const std::string& event) { tell(event); },
+         .set_notices =
+             [this](std::vector<Notice> notices) {
+                 set_notices(NoticesOf::platform, std::move(notices));
+             },
+         .reload = [this](const std::string& identity) { reload_identity(identity); },
+         .start_anew = [this](const std::string& why) { end(0, why); },
+         .begin = [this](OperationRequest wanted) { return begin_for_chart(std::move(wanted)); },
+         .scale =
+             [this](Role role, int count, OperationRequest request) {
+                 return scale_for_chart(role, count, std::move(request));
+             },
+         .active = [this] { return first_unfinished(std::as_const(operations_).book()); },
+         .cancel = [this](std::string id) { return cancel_for_chart(std::move(id)); },
+         .offer = [this](std::string document) { return offer_to_all(std::move(document)); },
+         .book = [this]() -> const OperationBook& { return std::as_const(operations_).book(); },
+         .restore_vote =
+             [this](std::string node, std::string key) {
+                 return restore_vote(std::move(node), std::move(key));
+             },
+         .release =
+             [this](std::set<std::string> nodes) { departures_.set_released(std::move(nodes)); },
+         .features = [this] { return read_features(); },
+         .store_declarations =
+             [this](const document::Declarations& declared, ChartValues values) {
+                 return store_chart_declarations(stored_cluster(), declared, values);
+             },
+         .scale_pools =
+             [this](const document::Kafka& wanted, OperationRequest request) {
+                 return scale_pools_for_chart(wanted, std::move(request));
+             },
+         .node_documents = [this] { return read_node_documents(); }}));
 }
 
 // Its init has no JVM to keep: it starts the coordinator anew when it dies, and is told to stop.

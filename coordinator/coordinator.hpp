@@ -101,7 +101,7 @@ class Coordinator {
     RunnerParts runner_parts();
     GateParts gate_parts();
     void start_upkeep();
-    static void rethrow_failure(const std::exception_ptr& thrown);
+    void spawn(boost::asio::awaitable<void> task);
     UpkeepParts upkeep_parts(NoticesOf task);
     void set_notices(NoticesOf task, std::vector<Notice> notices);
     boost::asio::awaitable<void> catch_up();

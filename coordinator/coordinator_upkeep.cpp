@@ -28,10 +28,12 @@ namespace ballast::coordinator {
 
 namespace net = boost::asio;
 
-void Coordinator::rethrow_failure(const std::exception_ptr& thrown) {
-    if (thrown) {
-        std::rethrow_exception(thrown);
-    }
+void Coordinator::spawn(net::awaitable<void> task) {
+    net::co_spawn(loop_, std::move(task), [](const std::exception_ptr& thrown) {
+        if (thrown) {
+            std::rethrow_exception(thrown);
+        }
+    });
 }
 
 namespace {
@@ -51,68 +53,43 @@ void Coordinator::start_upkeep() {
     if (in_.deployment != Deployment::kubernetes) {
         keeper_.own().placement = in_.placement.number;
         keeper_.own().doubt = state_not_compared();
-        net::co_spawn(loop_,
-                      keep_state({.upkeep = upkeep_parts(NoticesOf::platform),
-                                  .operations = operations_,
-                                  .folder = folder,
-                                  .address = in_.identity.address,
-                                  .restart = [this](const std::string& why) { end(0, why); }}),
-                      rethrow_failure);
-        net::co_spawn(loop_,
-                      keep_backups({.upkeep = upkeep_parts(NoticesOf::backups),
-                                    .workers = workers_,
-                                    .folder = folder,
-                                    .book = std::as_const(operations_).book(),
-                                    .journal = [this] { return export_journal(api_); }}),
-                      rethrow_failure);
+        spawn(keep_state({.upkeep = upkeep_parts(NoticesOf::platform),
+                          .operations = operations_,
+                          .folder = folder,
+                          .address = in_.identity.address,
+                          .restart = [this](const std::string& why) { end(0, why); }}));
+        spawn(keep_backups({.upkeep = upkeep_parts(NoticesOf::backups),
+                            .workers = workers_,
+                            .folder = folder,
+                            .book = std::as_const(operations_).book(),
+                            .journal = [this] { return export_journal(api_); }}));
     }
-    net::co_spawn(loop_,
-                  keep_own_certificate(upkeep_parts(NoticesOf::certificates), api_.administer),
-                  rethrow_failure);
-    net::co_spawn(loop_,
-                  keep_declarations({.upkeep = upkeep_parts(NoticesOf::declarations),
-                                     .folder = folder,
-                                     .book = std::as_const(operations_).book(),
-                                     .administer = api_.administer,
-                                     .begin =
-                                         [this](OperationRequest wanted) {
-                                             return begin_unasked(std::move(wanted));
-                                         }}),
-                  rethrow_failure);
-    net::co_spawn(loop_,
-                  keep_healing({.upkeep = upkeep_parts(NoticesOf::healing),
-                                .book = std::as_const(operations_).book(),
-                                .begin =
-                                    [this](OperationRequest wanted) {
-                                        return begin_unasked(std::move(wanted));
-                                    }}),
-                  rethrow_failure);
+    spawn(keep_own_certificate(upkeep_parts(NoticesOf::certificates), api_.administer));
+    spawn(keep_declarations(
+        {.upkeep = upkeep_parts(NoticesOf::declarations),
+         .folder = folder,
+         .book = std::as_const(operations_).book(),
+         .administer = api_.administer,
+         .begin = [this](OperationRequest wanted) { return begin_unasked(std::move(wanted)); }}));
+    spawn(keep_healing(
+        {.upkeep = upkeep_parts(NoticesOf::healing),
+         .book = std::as_const(operations_).book(),
+         .begin = [this](OperationRequest wanted) { return begin_unasked(std::move(wanted)); }}));
     for (const auto keep : {keep_client_load, keep_acl_observation}) {
-        net::co_spawn(loop_,
-                      keep(api_, api_.usage, [this](const std::string& event) { tell(event); }),
-                      rethrow_failure);
+        spawn(keep(api_, api_.usage, [this](const std::string& event) { tell(event); }));
     }
-    net::co_spawn(loop_,
-                  keep_slow_brokers_out({.upkeep = upkeep_parts(NoticesOf::slow_brokers),
-                                         .book = std::as_const(operations_).book(),
-                                         .departures = departures_,
-                                         .administer = api_.administer}),
-                  rethrow_failure);
-    net::co_spawn(loop_,
-                  keep_canary(upkeep_parts(NoticesOf::canary), std::as_const(operations_).book()),
-                  rethrow_failure);
-    net::co_spawn(loop_, keep_open_access_notice(upkeep_parts(NoticesOf::open_access)),
-                  rethrow_failure);
-    net::co_spawn(loop_, keep_scram_users(upkeep_parts(NoticesOf::lost_users), api_.administer),
-                  rethrow_failure);
-    net::co_spawn(loop_, keep_leak_findings(upkeep_parts(NoticesOf::leaks)), rethrow_failure);
-    net::co_spawn(loop_,
-                  keep_revocations(upkeep_parts(NoticesOf::revocations), folder, api_.administer),
-                  rethrow_failure);
-    net::co_spawn(loop_, keep_returning_memory(workers_), rethrow_failure);
-    net::co_spawn(loop_, settings_.run(), rethrow_failure);
-    net::co_spawn(loop_, keep_registrations(upkeep_parts(NoticesOf::registrations)),
-                  rethrow_failure);
+    spawn(keep_slow_brokers_out({.upkeep = upkeep_parts(NoticesOf::slow_brokers),
+                                 .book = std::as_const(operations_).book(),
+                                 .departures = departures_,
+                                 .administer = api_.administer}));
+    spawn(keep_canary(upkeep_parts(NoticesOf::canary), std::as_const(operations_).book()));
+    spawn(keep_open_access_notice(upkeep_parts(NoticesOf::open_access)));
+    spawn(keep_scram_users(upkeep_parts(NoticesOf::lost_users), api_.administer));
+    spawn(keep_leak_findings(upkeep_parts(NoticesOf::leaks)));
+    spawn(keep_revocations(upkeep_parts(NoticesOf::revocations), folder, api_.administer));
+    spawn(keep_returning_memory(workers_));
+    spawn(settings_.run());
+    spawn(keep_registrations(upkeep_parts(NoticesOf::registrations)));
 }
 
 }  // namespace ballast::coordinator

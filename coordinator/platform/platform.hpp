@@ -92,8 +92,10 @@ class Platform {
     // Restarts a node that can be spared, together with what it runs in, where that has changed;
     // `first` is done before. False: it has not, and its agent restarts the JVM. A pod from before
     // `not_before` counts as changed.
-    virtual boost::asio::awaitable<Result<bool>> replace(std::string node, Preparing first,
-                                                         WallTime not_before) = 0;
+    virtual boost::asio::awaitable<Result<bool>> replace(std::string /*node*/, Preparing /*first*/,
+                                                         WallTime /*not_before*/) {
+        co_return false;
+    }
 
     // Whether an operation that nobody asked for at this moment may start.
     virtual bool is_in_maintenance_window() const { return true; }

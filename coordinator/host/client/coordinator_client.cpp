@@ -323,9 +323,7 @@ Result<Json::Value> ask_coordinator(const Coordinator& coordinator, http::Client
 }
 
 Result<void> check_coordinator_responds(const Result<Coordinator>& found) {
-    if (!found) {
-        return std::unexpected(found.error());
-    }
+    TRY_VOID(found);
     TRY_VOID(ask_coordinator(*found, {.target = "/healthz"}));
     return {};
 }

@@ -246,12 +246,9 @@ Result<void> HostService::store_members() {
         }
     }
     TRY(const auto members, parse_cluster_nodes(assignment_.members));
-    record_.nodes.clear();
-    for (const auto& node : members.nodes) {
-        if (assignment_.nodes.contains(node.name)) {
-            record_.nodes.push_back(node.name);
-        }
-    }
+    record_.nodes = to_vector_if(
+        members.nodes, [&](const auto& node) { return assignment_.nodes.contains(node.name); },
+        &ClusterNode::name);
     TRY_VOID(update_file_durably(folder_.root / file_name::kMachine, to_json_text(record_),
                                  kPrivateFile));
     return {};

@@ -115,10 +115,6 @@ class AttachedPlatform final : public Platform {
     }
     NodePlatform& nodes() override { return files_->nodes(); }
 
-    awaitable<Result<bool>> replace(std::string /*node*/, Preparing /*first*/,
-                                    WallTime /*not_before*/) override {
-        co_return false;
-    }
     Result<document::Document> document() override { return needs_agents(); }
     Result<void> may_apply(const document::Document& /*wanted*/) override { return needs_agents(); }
     Result<void> accept_document(const document::Document& /*document*/,

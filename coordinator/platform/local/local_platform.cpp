@@ -79,10 +79,6 @@ class LocalPlatform final : public Platform {
         }
     }
 
-    boost::asio::awaitable<Result<bool>> replace(std::string, Preparing, WallTime) override {
-        co_return false;
-    }
-
     Result<document::Document> document() override { return read_cluster_document(cluster()); }
 
     Result<void> may_apply(const document::Document& /*wanted*/) override { return {}; }
