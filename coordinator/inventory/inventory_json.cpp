@@ -213,8 +213,8 @@ Result<Inventory> inventory_from_json(const Json::Value& root) {
     const JsonView view(root);
     TRY_VOID(view.only({"topics", "brokers", "quotas", "acls", "logins", "groups"}));
     // Asked as lists of objects, so that what is none is refused with its place.
-    TRY([[maybe_unused]] const auto quotas, view.objects("quotas"));
-    TRY([[maybe_unused]] const auto acls, view.objects("acls"));
+    TRY_VOID(view.objects("quotas"));
+    TRY_VOID(view.objects("acls"));
     Inventory inventory;
     TRY(inventory.topics, read_topics(root["topics"]));
     TRY(inventory.brokers, read_settings(root["brokers"], "/brokers"));

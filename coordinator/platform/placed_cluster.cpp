@@ -57,7 +57,7 @@ Result<void> write_placed_cluster(const ClusterFolder& folder, const document::D
     }
     for (const auto& node : nodes) {
         TRY_VOID(write_node(folder, node));
-        TRY([[maybe_unused]] const bool written,
+        TRY_VOID(
             update_file_durably(folder.node(node.name).nodes(), to_json(cluster), kPrivateFile));
     }
     return {};
@@ -76,8 +76,7 @@ Result<void> make_credentials(const ClusterFolder& folder, const ClusterNodes& c
     TRY([[maybe_unused]] const int made,
         ensure_certificates(folder, cluster.cluster, nodes, SystemClock().wall(), system_files(),
                             cluster.coordinator, names_for_clients(document, nodes)));
-    TRY([[maybe_unused]] const bool written,
-        write_coordinator(folder, cluster.cluster, cluster.coordinator, nodes));
+    TRY_VOID(write_coordinator(folder, cluster.cluster, cluster.coordinator, nodes));
     const auto password = folder.pki() / kReplicationPassword;
     return is_present(password)
                ? Result<void>()

@@ -60,9 +60,7 @@ Result<ClusterRecord> read_record(const ClusterFolder& folder) {
     if (!text && text.error().kind == ErrorKind::not_found) {
         return fail(ErrorKind::not_found, "there is no cluster in " + folder.root.string());
     }
-    if (!text) {
-        return std::unexpected(text.error());
-    }
+    TRY_VOID(text);
     return in_context(agent_api::read_message<ClusterRecord>(*text), folder.record().string());
 }
 
@@ -72,8 +70,7 @@ std::string to_json(const ClusterRecord& record) {
 
 Result<void> write_record(const ClusterFolder& folder, const ClusterRecord& record,
                           FileCalls& calls) {
-    TRY([[maybe_unused]] const bool written,
-        update_file_durably(folder.record(), to_json(record), kPrivateFile, calls));
+    TRY_VOID(update_file_durably(folder.record(), to_json(record), kPrivateFile, calls));
     return {};
 }
 
@@ -102,8 +99,7 @@ Result<std::string> storable_text(const document::Document& document) {
 Result<void> write_cluster_document(const ClusterFolder& folder, const document::Document& document,
                                     FileCalls& calls) {
     TRY(const auto text, storable_text(document));
-    TRY([[maybe_unused]] const bool written,
-        update_file_durably(folder.document(), text, kPrivateFile, calls));
+    TRY_VOID(update_file_durably(folder.document(), text, kPrivateFile, calls));
     return {};
 }
 
@@ -134,8 +130,7 @@ Result<void> write_node(const ClusterFolder& folder, const NodeIdentity& identit
     for (const auto& path : {node.pki(), node.run(), node.log(), node.volume()}) {
         TRY_VOID(make_folders(path, kPrivateFolder));
     }
-    TRY([[maybe_unused]] const bool written,
-        update_file_durably(node.identity(), to_json(identity), kPrivateFile, calls));
+    TRY_VOID(update_file_durably(node.identity(), to_json(identity), kPrivateFile, calls));
     return {};
 }
 

@@ -64,8 +64,7 @@ std::string machines_command(const std::string& name, LocalCommand command) {
 
 Result<void> write_release(const ClusterFolder& folder, const HelmRelease& release) {
     const auto root = json_object({{"release", release.name}, {"namespace", release.name_space}});
-    TRY([[maybe_unused]] const bool written,
-        update_file_durably(release_file(folder), to_json(root) + "\n", kPrivateFile));
+    TRY_VOID(update_file_durably(release_file(folder), to_json(root) + "\n", kPrivateFile));
     return {};
 }
 

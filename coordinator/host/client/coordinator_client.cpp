@@ -214,9 +214,7 @@ Result<Coordinator> find_coordinator(const ClusterFolder& folder) {
         return fail(ErrorKind::not_found,
                     "the cluster has no coordinator yet; `ballast up` creates and starts it");
     }
-    if (!text) {
-        return std::unexpected(text.error());
-    }
+    TRY_VOID(text);
     Coordinator coordinator;
     std::string address;
     const auto read = [&]() -> Result<void> {

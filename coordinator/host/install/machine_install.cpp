@@ -89,8 +89,7 @@ Result<void> unpack(const MachineFiles& files, const MachineRecord& record,
     for (const auto& node : record.nodes) {
         const auto nodes = ClusterFolder{home}.node(node).nodes();
         if (files.contains(file_name::kNodes) && is_present(nodes)) {
-            TRY([[maybe_unused]] const bool written,
-                update_file_durably(nodes, files.at(file_name::kNodes), kPrivateFile, calls));
+            TRY_VOID(update_file_durably(nodes, files.at(file_name::kNodes), kPrivateFile, calls));
         }
     }
     return {};
@@ -160,10 +159,9 @@ Result<std::vector<std::string>> start_services(const std::vector<MachineService
             }
         }
         TRY_VOID(make_folders(folder.run(), kPrivateFolder));
-        TRY([[maybe_unused]] const auto process,
-            processes.start_detached(
-                {programs / "ballast-init", "--node-dir", folder.root, "--agent", service.program},
-                folder.init_log()));
+        TRY_VOID(processes.start_detached(
+            {programs / "ballast-init", "--node-dir", folder.root, "--agent", service.program},
+            folder.init_log()));
         started.push_back(service.name);
     }
     return started;

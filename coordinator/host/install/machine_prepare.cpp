@@ -302,8 +302,7 @@ Result<PreparedMachines> prepare_machines(const PrepareInputs& inputs) {
         TRY_VOID(copy_journal(folder, layout.cluster.coordinator));
     }
     // First: from here on `up` and `down` keep away.
-    TRY([[maybe_unused]] const bool kept,
-        update_file_durably(folder.hosts(), hosts.text, kPrivateFile));
+    TRY_VOID(update_file_durably(folder.hosts(), hosts.text, kPrivateFile));
     TRY_VOID(write_file_durably(folder.root / kBundleFile, to_json(set), kPrivateFile));
     if (set.coordinator_since == set.generation) {
         TRY_VOID(store_placement(
@@ -319,9 +318,7 @@ Result<PreparedMachines> prepare_machines(const PrepareInputs& inputs) {
     TRY_VOID(make_folders(output, kPrivateFolder));
     const auto write = [&](const std::string& whose,
                            const Result<MachineFiles>& files) -> Result<void> {
-        if (!files) {
-            return std::unexpected(files.error());
-        }
+        TRY_VOID(files);
         made.archives.push_back(output / fmt::format("{}-{}.tar.gz", name, whose));
         return write_machine_archive(made.archives.back(), name, *files);
     };
@@ -364,8 +361,7 @@ Result<void> add_cluster_from(const MachineFiles& files) {
     TRY_VOID(has_machines(folder));
     for (const auto& [file, content] : files) {
         TRY_VOID(make_folders((folder.root / file).parent_path(), kPrivateFolder));
-        TRY([[maybe_unused]] const bool written,
-            update_file_durably(folder.root / file, content, kPrivateFile));
+        TRY_VOID(update_file_durably(folder.root / file, content, kPrivateFile));
     }
     TRY_VOID(write_placed_cluster(folder, document, cluster));
     return index.add({name, folder.root});

@@ -27,7 +27,7 @@ Result<KeptOperations> read_kept_operations(std::string_view json) {
     KeptOperations kept;
     TRY(const auto epoch, view.integer("epoch"));
     kept.epoch = static_cast<std::uint64_t>(epoch);
-    TRY([[maybe_unused]] const auto operations, view.objects("operations"));
+    TRY_VOID(view.objects("operations"));
     for (const auto& operation : root["operations"]) {
         TRY(auto read, read_operation(to_json(operation)));
         kept.operations.push_back(std::move(read));

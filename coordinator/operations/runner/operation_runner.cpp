@@ -411,9 +411,7 @@ net::awaitable<std::expected<OperationRunner::Begun, Refusal>> OperationRunner::
     const auto* const other = state->book.obstacle_to(request);
     const auto replaced = other == nullptr ? std::nullopt : std::optional(*other);
     const auto begun = state->book.begin(request, state->parts.view(), state->parts.clock.wall());
-    if (!begun) {
-        co_return std::unexpected(begun.error());
-    }
+    CO_TRY_VOID(begun);
     const auto operation = *begun->operation;
     if (begun->fresh) {
         if (!operation.staged && is_in_foreground(operation)) {

@@ -135,9 +135,7 @@ Result<std::optional<Secret>> read_secret(const KubernetesApi& api, const std::s
     if (!object && object.error().kind == ErrorKind::not_found) {
         return std::nullopt;
     }
-    if (!object) {
-        return std::unexpected(std::move(object).error());
-    }
+    TRY_VOID(object);
     Secret secret{.object = *std::move(object), .texts = {}};
     const auto& data = secret.object["data"];
     for (const auto& key : data.getMemberNames()) {
@@ -165,8 +163,7 @@ Result<void> place(const Texts& texts, const std::vector<KeptFile>& files) {
             continue;
         }
         TRY_VOID(make_folders(file.parent_path(), kPrivateFolder));
-        TRY([[maybe_unused]] const bool written,
-            update_file_durably(file, text->second, kPrivateFile));
+        TRY_VOID(update_file_durably(file, text->second, kPrivateFile));
     }
     return {};
 }

@@ -149,10 +149,10 @@ net::awaitable<Result<void>> PodKeeper::look_at_set(SetId id,
 net::awaitable<Result<void>> PodKeeper::set_pods(SetId id, int count) {
     Json::Value scale;
     scale["spec"]["replicas"] = count;
-    CO_TRY([[maybe_unused]] const auto scaled, co_await api_.ask({.verb = KubernetesVerb::patch,
-                                                                  .resource = kScale,
-                                                                  .name = set_name(cluster_, id),
-                                                                  .body = std::move(scale)}));
+    CO_TRY_VOID(co_await api_.ask({.verb = KubernetesVerb::patch,
+                                   .resource = kScale,
+                                   .name = set_name(cluster_, id),
+                                   .body = std::move(scale)}));
     co_return Result<void>{};
 }
 
@@ -302,9 +302,7 @@ net::awaitable<Result<void>> PodKeeper::keep_mark(VolumeClaims claims, ClusterFi
     if (!kept && kept.error().code == kConflict) {
         co_return co_await read_mark();  // another coordinator's
     }
-    if (!kept) {
-        co_return std::unexpected(kept.error());
-    }
+    CO_TRY_VOID(kept);
     mark_ = std::move(mark);
     co_return Result<void>{};
 }

@@ -43,9 +43,7 @@ net::awaitable<Result<bool>> replace_outdated(const KubernetesApi& api, const st
     if (!pod && pod.error().kind == ErrorKind::not_found) {
         co_return true;  // the new one is under way
     }
-    if (!pod) {
-        co_return std::unexpected(pod.error());
-    }
+    CO_TRY_VOID(pod);
     if (!is_outdated(set, *pod) && !joined_before(*pod, not_before)) {
         co_return false;
     }

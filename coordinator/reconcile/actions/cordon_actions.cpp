@@ -115,9 +115,7 @@ Result<ActionReport> uncordon_brokers(const ActionContext& context, const Operat
                                       const Action& action) {
     ActionReport report;
     for (const auto& [name, done] : change_cordons(context, action, false)) {
-        if (!done) {
-            return std::unexpected(in_context(done.error(), name));
-        }
+        TRY_VOID(in_context(done, name));
         report.items.push_back(name);
     }
     return report;

@@ -50,9 +50,7 @@ Result<ActionReport> take_member_step(const AdminCluster& cluster, int count) {
     if (step.confirms && (changed || changed.error().code == "SUPER_UNKNOWN")) {
         return ActionReport{};
     }
-    if (!changed) {
-        return std::unexpected(changed.error());
-    }
+    TRY_VOID(changed);
     return ActionReport{
         .pending = fmt::format("it has {} voters", changed->voters()),
         .notes = {fmt::format("zookeeper-{} {}; the ensemble has {} voters", step.id,
@@ -82,9 +80,7 @@ Result<ActionReport> tell_ensemble(const ActionContext& context, const Operation
             return agent_api::tell_peers(agent, {.zookeepers = servers}, agent_api::kCommandLimit);
         });
     for (std::size_t i = 0; i < nodes.size(); ++i) {
-        if (!answers[i]) {
-            return std::unexpected(in_context(answers[i].error(), nodes[i].name));
-        }
+        TRY_VOID(in_context(answers[i], nodes[i].name));
     }
     return ActionReport{};
 }

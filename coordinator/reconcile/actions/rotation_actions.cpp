@@ -131,7 +131,7 @@ Result<void> check_pods_can_be_replaced(const ActionContext& context, const Goal
 
 Result<Prepared> checked_rotation(const ActionContext& context, Goal goal) {
     const auto& folder = context.cluster.folder;
-    TRY([[maybe_unused]] const auto signer, signing_authority(folder));
+    TRY_VOID(signing_authority(folder));
     if (is_host_installation(folder) && !context.instances.is_managed()) {
         return fail(ErrorKind::refused,
                     "cannot send new certificates to hosts that have not joined the cluster; run "
