@@ -35,9 +35,6 @@ struct ArchiveWriter::State {
     int fd = -1;
     std::unique_ptr<archive, CloseArchive> writer;
 
-    State() = default;
-    State(const State&) = delete;
-    State& operator=(const State&) = delete;
     ~State() {
         writer.reset();  // it may still write
         if (fd >= 0) {

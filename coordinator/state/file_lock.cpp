@@ -6,10 +6,8 @@
 #include <unistd.h>
 
 #include <cerrno>
-#include <utility>
 
 #include "common/base/clock.hpp"
-#include "common/base/descriptor.hpp"
 #include "common/base/files.hpp"
 #include "common/base/text.hpp"
 
@@ -29,19 +27,6 @@ int flock_again(int fd, int operation) {
 }
 
 }  // namespace
-
-FileLock::FileLock(FileLock&& other) noexcept : fd_(std::exchange(other.fd_, -1)) {}
-
-FileLock& FileLock::operator=(FileLock&& other) noexcept {
-    std::swap(fd_, other.fd_);
-    return *this;
-}
-
-FileLock::~FileLock() {
-    if (fd_ >= 0) {
-        ::close(fd_);
-    }
-}
 
 Result<FileLock> FileLock::wait(const std::filesystem::path& file) {
     TRY(const int fd, open_lock(file));

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <string>
 
+#include "common/base/descriptor.hpp"
 #include "common/base/result.hpp"
 
 namespace ballast {
@@ -19,16 +20,10 @@ class FileLock {
     // process holds it, with that process's pid in the message.
     static Result<FileLock> take(const std::filesystem::path& file);
 
-    FileLock(FileLock&& other) noexcept;
-    FileLock& operator=(FileLock&& other) noexcept;
-    FileLock(const FileLock&) = delete;
-    FileLock& operator=(const FileLock&) = delete;
-    ~FileLock();
-
   private:
     explicit FileLock(int fd) : fd_(fd) {}
 
-    int fd_ = -1;
+    Descriptor fd_;
 };
 
 // True while some process holds the lock on this file; false where there is no such file.
