@@ -83,12 +83,10 @@ void members(auto& json, std::vector<IndexEntry>& entries) {
 
 Result<std::vector<IndexEntry>> ClusterIndex::load() const {
     const auto text = read_file(file());
-    if (!text) {
-        if (text.error().kind == ErrorKind::not_found) {
-            return std::vector<IndexEntry>();
-        }
-        return std::unexpected(text.error());
+    if (!text && text.error().kind == ErrorKind::not_found) {
+        return {};
     }
+    TRY_VOID(text);
     return in_context(agent_api::read_message<std::vector<IndexEntry>>(*text),
                       file().string() +
                           " is corrupt (you can delete it, but clusters created "

@@ -23,6 +23,7 @@
 #include "coordinator/platform/local/node_layout.hpp"
 #include "coordinator/platform/local/program_folder.hpp"
 #include "coordinator/state/cluster_index.hpp"
+#include "coordinator/state/owned_files.hpp"
 
 namespace ballast {
 namespace {
@@ -79,9 +80,7 @@ Result<void> unpack(const MachineFiles& files, const MachineRecord& record,
     }
     for (const auto& name : names) {
         if (files.contains(name)) {
-            const auto file = home / name;
-            TRY_VOID(make_folders(file.parent_path(), kPrivateFolder));
-            TRY_VOID(update_file_durably(file, files.at(name), kPrivateFile, calls));
+            TRY_VOID(store_private_file(home / name, files.at(name), calls));
         }
     }
     // Agents that run look there for the coordinator's address; the rest counts from a node's next

@@ -24,11 +24,8 @@ bool has_java(const std::filesystem::path& home) {
 
 // JAVA_VERSION="17.0.13" of the file that every JDK since 8 carries.
 int version_from_release_file(const std::filesystem::path& home) {
-    const auto text = read_file(home / "release", 64U << 10U);
-    if (!text) {
-        return 0;
-    }
-    for (const auto line : split(*text, '\n')) {
+    const auto text = read_file(home / "release", 64U << 10U).value_or("");
+    for (const auto line : split(text, '\n')) {
         constexpr std::string_view kKey = "JAVA_VERSION=\"";
         if (line.starts_with(kKey)) {
             return java_feature_version(line.substr(kKey.size()));

@@ -24,11 +24,8 @@ namespace {
 
 // The number after `key` in a file of "key 123 kB" or "key 123" lines.
 std::optional<std::int64_t> number_after(const std::filesystem::path& file, std::string_view key) {
-    const auto text = read_file(file);
-    if (!text) {
-        return std::nullopt;
-    }
-    for (const auto line : split(*text, '\n')) {
+    const auto text = read_file(file).value_or("");
+    for (const auto line : split(text, '\n')) {
         if (line.starts_with(key)) {
             const auto rest = trim(line.substr(key.size()));
             return parse_integer(rest.substr(0, rest.find(' ')));

@@ -75,12 +75,6 @@ std::string words(const BusyPort& busy) {
             : fmt::format(": {} is using it; stop that process", busy.holder));
 }
 
-void judge_ports(const MachineFacts& facts, std::vector<Finding>& findings) {
-    for (const auto& busy : facts.busy_ports) {
-        findings.push_back({true, words(busy)});
-    }
-}
-
 }  // namespace
 
 std::int64_t memory_of_node(const document::Document& document, Role role) {
@@ -122,7 +116,9 @@ std::vector<Finding> judge_machine(const MachineFacts& facts, const Demand& dema
     auto findings = judge_disks(facts.disks, demand);
     judge_memory(facts, demand, findings);
     judge_open_files(facts, findings);
-    judge_ports(facts, findings);
+    for (const auto& busy : facts.busy_ports) {
+        findings.push_back({true, words(busy)});
+    }
     return findings;
 }
 

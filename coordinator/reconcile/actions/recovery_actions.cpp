@@ -31,9 +31,8 @@ constexpr std::chrono::seconds kCopiesAtOnce{10};
 Result<std::string> ask_recovering_node(const ActionContext& context, const std::string& name,
                                         const http::ClientRequest& request) {
     TRY(const auto nodes, choose_nodes(context.cluster.nodes, {name}));
-    auto answer = std::move(
-        agent_api::ask_all(context.cluster.agents, nodes, request, kReadsMetadataLog).front());
-    return answer ? std::move(answer) : std::unexpected(in_context(answer.error(), name));
+    auto answers = agent_api::ask_all(context.cluster.agents, nodes, request, kReadsMetadataLog);
+    return in_context(std::move(answers.front()), name);
 }
 
 // A host that is switched off must not cost each survey the time that a large log may take.

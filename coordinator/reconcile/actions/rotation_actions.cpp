@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/base/advice.hpp"
+#include "common/base/collect.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/admin/certificates/rotation.hpp"
@@ -161,11 +162,8 @@ Result<Prepared> prepare(const ActionContext& context,
                          const api::RotateCertificatesRequest& request) {
     Goal goal;
     goal.policy = context.policy;
-    const auto names = *request.nodes;
-    TRY(const auto nodes, choose_nodes(context.cluster.nodes, names));
-    for (const auto& node : nodes) {
-        goal.nodes.push_back(node.name);
-    }
+    TRY(const auto nodes, choose_nodes(context.cluster.nodes, *request.nodes));
+    goal.nodes = to_vector(nodes, &NodeIdentity::name);
     return checked_rotation(context, std::move(goal));
 }
 
