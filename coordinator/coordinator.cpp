@@ -182,14 +182,12 @@ RunnerParts Coordinator::runner_parts() {
                 return prepare_or_replace(node, std::move(first));
             },
         .accept_document = [this](const Operation& done, const std::string& text) -> Result<void> {
-            auto document = document::read_accepted(text, "the new cluster configuration");
-            if (!document) {
-                return fail(ErrorKind::invalid, document::to_lines(document.error()));
-            }
+            TRY(const auto document, document::to_result(document::read_accepted(
+                                         text, "the new cluster configuration")));
             const auto present = in_.platform->document();
-            const auto next = present ? document_to_store(done, *present, *document,
+            const auto next = present ? document_to_store(done, *present, document,
                                                           in_.deployment == Deployment::kubernetes)
-                                      : *document;
+                                      : document;
             if (!next) {
                 return {};
             }

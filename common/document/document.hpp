@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "common/base/result.hpp"
 #include "common/document/declarations.hpp"
 
 namespace ballast::document {
@@ -210,6 +211,12 @@ struct Problem {
 std::string to_string(const Problem& problem);
 // Each on a line of its own, without one at the end.
 std::string to_lines(const std::vector<Problem>& problems);
+
+// Errors: invalid, with the problems as its message.
+template <class T>
+Result<T> to_result(std::expected<T, std::vector<Problem>> read) {
+    return read ? Result<T>(*std::move(read)) : fail(ErrorKind::invalid, to_lines(read.error()));
+}
 
 struct Reading {
     Document document;

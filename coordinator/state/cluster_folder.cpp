@@ -79,11 +79,7 @@ Result<document::Document> read_cluster_document(const ClusterFolder& folder) {
         return needs_agents();
     }
     TRY(const auto text, read_file(folder.document()));
-    auto document = document::read_accepted(text, folder.document().string());
-    if (document) {
-        return *std::move(document);
-    }
-    return fail(ErrorKind::invalid, document::to_lines(document.error()));
+    return document::to_result(document::read_accepted(text, folder.document().string()));
 }
 
 Result<std::string> storable_text(const document::Document& document) {

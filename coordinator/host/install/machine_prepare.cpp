@@ -38,11 +38,7 @@ Result<Hosts> read_hosts(const PrepareInputs& inputs) {
     if (!inputs.coordinator.empty()) {
         TRY(hosts.text, with_coordinator(hosts.text, inputs.coordinator));
     }
-    auto machines = read_hosts_file(hosts.text, inputs.hosts.string());
-    if (!machines) {
-        return fail(ErrorKind::invalid, document::to_lines(machines.error()));
-    }
-    hosts.machines = *std::move(machines);
+    TRY(hosts.machines, document::to_result(read_hosts_file(hosts.text, inputs.hosts.string())));
     return hosts;
 }
 

@@ -164,10 +164,8 @@ Result<MachineFiles> read_machine_archive(const std::filesystem::path& file) {
 
 Result<document::Document> document_in(const MachineFiles& files) {
     const auto text = files.find(file_name::kDocument);
-    const auto document =
-        document::read_accepted(text == files.end() ? "" : text->second, file_name::kDocument);
-    return document ? Result<document::Document>(*document)
-                    : fail(ErrorKind::invalid, document::to_lines(document.error()));
+    return document::to_result(
+        document::read_accepted(text == files.end() ? "" : text->second, file_name::kDocument));
 }
 
 Result<ClusterNodes> cluster_in(const MachineFiles& files) {

@@ -48,12 +48,9 @@ Result<BirthMark> read_birth_mark(const Json::Value& config_map) {
     const auto name = fmt::format("ConfigMap {}: ", config_map["metadata"]["name"].asString());
     mark.files.document.name.clear();
     if (data.isMember(file_name::kDocument)) {
-        auto document = document::read_accepted(data[file_name::kDocument].asString(),
-                                                name + file_name::kDocument);
-        if (!document) {
-            return fail(ErrorKind::invalid, document::to_lines(document.error()));
-        }
-        mark.files.document = *std::move(document);
+        TRY(mark.files.document,
+            document::to_result(document::read_accepted(data[file_name::kDocument].asString(),
+                                                        name + file_name::kDocument)));
     }
     TRY(mark.files.nodes,
         in_context(parse_cluster_nodes(data.get(file_name::kNodes, "").asString()),

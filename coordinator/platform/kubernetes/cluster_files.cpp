@@ -60,12 +60,10 @@ Result<ClusterFiles> parse_cluster_files(const std::string& document, const std:
     // Unlike a person's file, the chart may bring controllers to a cluster that has ZooKeeper.
     const auto known = accepted == nullptr ? document::Document{}
                                            : with_replicas(accepted->document, Role::controller, 1);
-    auto reading = document::read(document, document_file, accepted == nullptr ? nullptr : &known,
-                                  /*may_add_pools=*/true, {}, reach);
-    if (!reading) {
-        return fail(ErrorKind::invalid, document::to_lines(reading.error()));
-    }
-    files.document = with_administrator(std::move(reading->document));
+    TRY(auto reading, document::to_result(document::read(document, document_file,
+                                                         accepted == nullptr ? nullptr : &known,
+                                                         /*may_add_pools=*/true, {}, reach)));
+    files.document = with_administrator(std::move(reading.document));
     // With neither, the cluster exists, but what it has accepted is not known.
     if (accepted != nullptr || reach != document::Reach::unknown) {
         TRY_VOID(check_no_new_secret(files.document, known, document_file));
