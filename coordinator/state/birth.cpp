@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "common/base/collect.hpp"
 #include "common/base/files.hpp"
 #include "coordinator/model/bootstrap_rule.hpp"
 
@@ -29,16 +30,14 @@ bool has_transactions(const std::filesystem::path& version_2) {
 }  // namespace
 
 bool is_birth_over(const ClusterFolder& folder, const std::vector<NodeIdentity>& nodes) {
-    std::vector<coordinator::QuorumWitness> witnesses;
-    witnesses.reserve(nodes.size());
-    for (const auto& node : nodes) {
-        witnesses.push_back(
-            {.name = node.name,
-             .role = node.role,
-             .has_served = !node.birth || (node.role == Role::zookeeper &&
-                                           has_transactions(folder.node(node.name).volume() /
-                                                            "data" / "version-2"))});
-    }
+    const auto witnesses = to_vector(nodes, [&](const NodeIdentity& node) {
+        return coordinator::QuorumWitness{
+            .name = node.name,
+            .role = node.role,
+            .has_served = !node.birth || (node.role == Role::zookeeper &&
+                                          has_transactions(folder.node(node.name).volume() /
+                                                           "data" / "version-2"))};
+    });
     return std::ranges::any_of(std::array{Role::zookeeper, Role::controller}, [&](Role role) {
         return !coordinator::may_bootstrap(role, witnesses).value_or(false);
     });

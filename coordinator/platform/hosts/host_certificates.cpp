@@ -37,11 +37,8 @@ Result<void> request_new_certificates(const ClusterFolder& folder,
 
 std::vector<std::string> certificate_names(const document::Document& document,
                                            const ClusterNode& node) {
-    NodeIdentity identity;
-    identity.role = node.role;
-    identity.id = node.id;
-    identity.name = node.name;
-    identity.address = node.address;
+    const NodeIdentity identity{
+        .role = node.role, .id = node.id, .name = node.name, .address = node.address};
     auto names = names_for_clients(document, {identity})[node.name];
     names.insert(names.begin(), {node.name, node.address});
     std::ranges::transform(names, names.begin(), certificate_name);

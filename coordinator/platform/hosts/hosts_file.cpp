@@ -39,7 +39,7 @@ class HostsReader {
             out_.add({1, 1}, "hosts", "no hosts are defined", kExample);
         } else if (machines_.coordinator.empty()) {
             machines_.coordinator = machines_.all.front().name;
-        } else if (!has(machines_.coordinator)) {
+        } else if (std::ranges::count(machines_.all, machines_.coordinator, &Machine::name) == 0) {
             out_.add(coordinator_at_, "coordinator",
                      fmt::format("'{}' is not defined under hosts", machines_.coordinator),
                      "use the name of one of the hosts");
@@ -57,10 +57,6 @@ class HostsReader {
     Reporter out_;
     Machines machines_;
     yaml::Position coordinator_at_;
-
-    bool has(const std::string& name) const {
-        return std::ranges::find(machines_.all, name, &Machine::name) != machines_.all.end();
-    }
 
     std::string text_of(const yaml::Node& node, const std::string& key) {
         if (node.kind == yaml::Kind::scalar && !trim(node.text).empty()) {

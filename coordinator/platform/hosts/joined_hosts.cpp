@@ -15,6 +15,7 @@
 #include "common/net/address.hpp"
 #include "coordinator/model/recent_time.hpp"
 #include "coordinator/platform/hosts/hosts_file.hpp"
+#include "coordinator/state/owned_files.hpp"
 
 namespace ballast {
 namespace {
@@ -176,10 +177,7 @@ Result<std::vector<JoinedHost>> read_joined_hosts(const ClusterFolder& folder) {
 }
 
 Result<void> save_host(const ClusterFolder& folder, const JoinedHost& host) {
-    const auto file = record_file(folder, host.name);
-    TRY_VOID(make_folders(file.parent_path(), kPrivateFolder));
-    TRY_VOID(update_file_durably(file, to_json(host), kPrivateFile));
-    return {};
+    return store_private_file(record_file(folder, host.name), to_json(host));
 }
 
 Result<void> forget_host(const ClusterFolder& folder, const std::string& name) {
@@ -196,8 +194,7 @@ Result<void> forget_host(const ClusterFolder& folder, const std::string& name) {
 Result<void> save_report(const ClusterFolder& folder, const std::string& name,
                          const HostReport& report) {
     const auto file = report_file(folder, name);
-    TRY_VOID(make_folders(file.parent_path(), kPrivateFolder));
-    TRY_VOID(update_file_durably(file, to_json(to_json_value(report)), kPrivateFile));
+    TRY_VOID(store_private_file(file, to_json(to_json_value(report))));
     if (::utimensat(AT_FDCWD, file.c_str(), nullptr, 0) != 0) {
         return std::unexpected(system_error("cannot update " + file.string(), errno));
     }

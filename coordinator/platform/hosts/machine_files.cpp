@@ -27,17 +27,11 @@ struct FreeReader {
     void operator()(archive* reader) const { archive_read_free(reader); }
 };
 
-Result<void> add_file(MachineFiles& files, const std::string& name,
-                      const std::filesystem::path& file) {
-    TRY(files[name], read_file(file));
-    return {};
-}
-
 Result<void> add_all(MachineFiles& files, const std::string& prefix,
                      const std::filesystem::path& folder,
                      std::initializer_list<const char*> names) {
     for (const auto* name : names) {
-        TRY_VOID(add_file(files, prefix + name, folder / name));
+        TRY(files[prefix + name], read_file(folder / name));
     }
     return {};
 }
@@ -75,7 +69,7 @@ Result<MachineFiles> files_of_machine(const ClusterFolder& folder, const Machine
     TRY(auto files, common_files(folder, layout));
     files[file_name::kMachine] = to_json_text(record);
     // It identifies the cluster even in the bundle of a host that has no node any more.
-    TRY_VOID(add_file(files, file_name::kCaCertificate, folder.ca_certificate()));
+    TRY(files[file_name::kCaCertificate], read_file(folder.ca_certificate()));
     for (const auto& name : record.nodes) {
         const auto prefix = fmt::format("keys/{}/", name);
         TRY_VOID(
@@ -88,10 +82,9 @@ Result<MachineFiles> files_of_machine(const ClusterFolder& folder, const Machine
             files[kDeclarationsFile] = document::to_yaml(layout.document.declared);
         }
         const auto coordinator = folder.coordinator();
-        const auto journal = coordinator.root / coordinator::kMovedJournal;
-        if (is_present(journal)) {
-            TRY_VOID(add_file(files, fmt::format("coordinator/{}", coordinator::kMovedJournal),
-                              journal));
+        if (is_present(coordinator.root / coordinator::kMovedJournal)) {
+            TRY_VOID(
+                add_all(files, "coordinator/", coordinator.root, {coordinator::kMovedJournal}));
         }
         TRY_VOID(
             add_all(files, "coordinator/", coordinator.root, {file_name::kCoordinator, "token"}));
@@ -104,7 +97,7 @@ Result<MachineFiles> files_of_machine(const ClusterFolder& folder, const Machine
 
 Result<MachineFiles> files_of_operator(const ClusterFolder& folder, const MachineLayout& layout) {
     TRY(auto files, common_files(folder, layout));
-    TRY_VOID(add_file(files, folder.hosts().filename(), folder.hosts()));
+    TRY(files[folder.hosts().filename()], read_file(folder.hosts()));
     TRY_VOID(add_all(
         files, "pki/", folder.pki(),
         {file_name::kCaCertificate, file_name::kOperatorCertificate, file_name::kOperatorKey}));
