@@ -43,17 +43,20 @@ std::vector<int> kept_numbers(const ClusterFolder& folder) {
     return numbers;
 }
 
-Result<Revision> read_revision(const ClusterFolder& folder, int number) {
-    TRY(const auto text, read_file(file_of(folder, number)));
-    TRY(const auto root, parse_json(text, {.bytes = kLargestDesiredState}));
-    const JsonView view(root);
+Result<Revision> parse_revision(const JsonView& view, int number, const char* text_member) {
     Revision revision{.number = number, .id = {}, .note = {}, .text = {}};
     TRY(revision.id, view.string("revision"));
     TRY(revision.note.at, view.string("at"));
     TRY(revision.note.by, view.string("by"));
     TRY(revision.note.reason, view.string("reason"));
-    TRY(revision.text, view.string("document"));
+    TRY(revision.text, view.string(text_member));
     return revision;
+}
+
+Result<Revision> read_revision(const ClusterFolder& folder, int number) {
+    TRY(const auto text, read_file(file_of(folder, number)));
+    TRY(const auto root, parse_json(text, {.bytes = kLargestDesiredState}));
+    return parse_revision(JsonView(root), number, "document");
 }
 
 // What counts, as a revision that nobody has written down yet.
@@ -130,14 +133,8 @@ Result<void> keep_revision(const ClusterFolder& folder, const RevisionNote& note
 Result<void> take_revisions(const ClusterFolder& folder, const Json::Value& journal) {
     TRY(const auto revisions, JsonView(journal).objects("revisions"));
     for (const auto& view : revisions) {
-        Revision revision;
         TRY(const auto number, view.integer("number"));
-        revision.number = static_cast<int>(number);
-        TRY(revision.id, view.string("revision"));
-        TRY(revision.note.at, view.string("at"));
-        TRY(revision.note.by, view.string("by"));
-        TRY(revision.note.reason, view.string("reason"));
-        TRY(revision.text, view.string("text"));
+        TRY(const auto revision, parse_revision(view, static_cast<int>(number), "text"));
         if (!is_present(file_of(folder, revision.number))) {
             TRY_VOID(write_revision(folder, revision, system_files()));
         }

@@ -308,9 +308,8 @@ Result<void> HostService::work_on(const std::string& node) {
 }
 
 Result<void> HostService::save_done() {
-    TRY_VOID(update_file_durably(
-        HostServiceFiles(folder_.root).done(),
-        to_json(json_object({{"done", to_json_value(done_)}}), true) + "\n", kPrivateFile));
+    const auto text = to_json(json_object({{"done", to_json_value(done_)}}), true) + "\n";
+    TRY_VOID(update_file_durably(HostServiceFiles(folder_.root).done(), text, kPrivateFile));
     return {};
 }
 

@@ -4,6 +4,7 @@
 
 #include <map>
 
+#include "common/base/collect.hpp"
 #include "common/base/display_width.hpp"
 #include "common/base/memory_maps.hpp"
 #include "common/base/units.hpp"
@@ -225,12 +226,11 @@ std::vector<Finding> judge_kafka_home(const std::filesystem::path& home) {
 }
 
 std::vector<Finding> judge_coordinator(const std::vector<BusyPort>& busy) {
-    std::vector<Finding> findings;
-    for (const auto& port : busy) {
-        findings.push_back({false, words(port) + ". Until then, the cluster runs without health "
-                                                 "checks, rolling restarts and the dashboard"});
-    }
-    return findings;
+    return to_vector(busy, [](const BusyPort& port) {
+        return Finding{false, words(port) +
+                                  ". Until then, the cluster runs without health "
+                                  "checks, rolling restarts and the dashboard"};
+    });
 }
 
 std::vector<ListenPort> ports_of(const NodeIdentity& node) {

@@ -29,7 +29,7 @@ Result<Membership> ask_server(const AdminCluster& cluster, int id, Ask ask) {
         return fail(ErrorKind::not_found, fmt::format("there is no node zookeeper-{}", id));
     }
     auto answer = agent_api::ask_each<Membership>(cluster.agents, {*server}, ask).front();
-    return answer ? answer : std::unexpected(in_context(answer.error(), server->name));
+    return in_context(std::move(answer), server->name);
 }
 
 // A server that joins is asked itself. A removal goes to zookeeper-1, which always stays. The last

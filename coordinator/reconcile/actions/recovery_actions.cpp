@@ -82,8 +82,8 @@ http::ClientRequest recovery_request(const ActionContext& context, const Goal& g
 Result<void> order_controller(const agent_api::Agents& agents, const NodeIdentity& node,
                               const agent_api::Command& command) {
     const auto answers = agent_api::give_orders(agents, {{.node = node, .command = command}});
-    return answers.front() ? Result<void>()
-                           : std::unexpected(in_context(answers.front().error(), node.name));
+    TRY_VOID(in_context(answers.front(), node.name));
+    return {};
 }
 
 // Without a quorum, a JVM may never finish its shutdown. A broker gets time to close its logs.
