@@ -42,8 +42,7 @@ std::filesystem::path canonical_folder(const std::filesystem::path& path) {
 }
 
 bool is_attached(const ClusterFolder& folder) {
-    std::error_code ignored;
-    return std::filesystem::exists(folder.attachment(), ignored);
+    return is_present(folder.attachment());
 }
 
 void members(auto& json, ClusterRecord& record) {
@@ -61,14 +60,8 @@ Result<ClusterRecord> read_record(const ClusterFolder& folder) {
     if (!text && text.error().kind == ErrorKind::not_found) {
         return fail(ErrorKind::not_found, "there is no cluster in " + folder.root.string());
     }
-    if (!text) {
-        return std::unexpected(text.error());
-    }
-    auto record = agent_api::read_message<ClusterRecord>(*text);
-    if (!record) {
-        return std::unexpected(in_context(record.error(), folder.record().string()));
-    }
-    return record;
+    TRY_VOID(text);
+    return in_context(agent_api::read_message<ClusterRecord>(*text), folder.record().string());
 }
 
 std::string to_json(const ClusterRecord& record) {
@@ -77,8 +70,7 @@ std::string to_json(const ClusterRecord& record) {
 
 Result<void> write_record(const ClusterFolder& folder, const ClusterRecord& record,
                           FileCalls& calls) {
-    TRY([[maybe_unused]] const bool written,
-        update_file_durably(folder.record(), to_json(record), kPrivateFile, calls));
+    TRY_VOID(update_file_durably(folder.record(), to_json(record), kPrivateFile, calls));
     return {};
 }
 
@@ -87,11 +79,7 @@ Result<document::Document> read_cluster_document(const ClusterFolder& folder) {
         return needs_agents();
     }
     TRY(const auto text, read_file(folder.document()));
-    auto document = document::read_accepted(text, folder.document().string());
-    if (document) {
-        return *std::move(document);
-    }
-    return fail(ErrorKind::invalid, document::to_lines(document.error()));
+    return document::to_result(document::read_accepted(text, folder.document().string()));
 }
 
 Result<std::string> storable_text(const document::Document& document) {
@@ -107,8 +95,7 @@ Result<std::string> storable_text(const document::Document& document) {
 Result<void> write_cluster_document(const ClusterFolder& folder, const document::Document& document,
                                     FileCalls& calls) {
     TRY(const auto text, storable_text(document));
-    TRY([[maybe_unused]] const bool written,
-        update_file_durably(folder.document(), text, kPrivateFile, calls));
+    TRY_VOID(update_file_durably(folder.document(), text, kPrivateFile, calls));
     return {};
 }
 
@@ -139,8 +126,7 @@ Result<void> write_node(const ClusterFolder& folder, const NodeIdentity& identit
     for (const auto& path : {node.pki(), node.run(), node.log(), node.volume()}) {
         TRY_VOID(make_folders(path, kPrivateFolder));
     }
-    TRY([[maybe_unused]] const bool written,
-        update_file_durably(node.identity(), to_json(identity), kPrivateFile, calls));
+    TRY_VOID(update_file_durably(node.identity(), to_json(identity), kPrivateFile, calls));
     return {};
 }
 

@@ -63,11 +63,8 @@ std::string machines_command(const std::string& name, LocalCommand command) {
 }  // namespace
 
 Result<void> write_release(const ClusterFolder& folder, const HelmRelease& release) {
-    Json::Value root;
-    root["release"] = release.name;
-    root["namespace"] = release.name_space;
-    TRY([[maybe_unused]] const bool written,
-        update_file_durably(release_file(folder), to_json(root) + "\n", kPrivateFile));
+    const auto root = json_object({{"release", release.name}, {"namespace", release.name_space}});
+    TRY_VOID(update_file_durably(release_file(folder), to_json(root) + "\n", kPrivateFile));
     return {};
 }
 
@@ -76,12 +73,8 @@ Result<std::optional<HelmRelease>> read_release(const ClusterFolder& folder) {
     if (!text && text.error().kind == ErrorKind::not_found) {
         return std::nullopt;
     }
-    auto release = text ? parse_release(*text) : std::unexpected(text.error());
-    if (!release) {
-        return std::unexpected(
-            in_context(std::move(release).error(), release_file(folder).string()));
-    }
-    return *std::move(release);
+    return in_context(text ? parse_release(*text) : std::unexpected(text.error()),
+                      release_file(folder).string());
 }
 
 Result<void> check_is_local(const ClusterFolder& folder, LocalCommand command) {

@@ -4,6 +4,8 @@
 #include <vector>
 
 #include "common/base/bytes.hpp"
+#include "common/base/collect.hpp"
+#include "common/base/files.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/replication_password.hpp"
 #include "coordinator/state/file_lock.hpp"
@@ -27,13 +29,9 @@ bool keeps_to_plaintext(const NodeFolder& node) {
 
 Result<std::vector<NodeFolder>> brokers_of(const ClusterFolder& folder) {
     TRY(const auto nodes, read_nodes(folder));
-    std::vector<NodeFolder> brokers;
-    for (const auto& node : nodes) {
-        if (node.role == Role::kafka) {
-            brokers.push_back(folder.node(node.name));
-        }
-    }
-    return brokers;
+    return to_vector_if(
+        nodes, [](const auto& node) { return node.role == Role::kafka; },
+        [&](const auto& node) { return folder.node(node.name); });
 }
 
 // One file is the choice, empty as long as it is plaintext, and each node has a link to it: so they
@@ -87,9 +85,8 @@ Result<void> choose_replication(const ClusterFolder& folder, bool lost_jvm, File
     if (chosen) {
         TRY_VOID(write_file_durably(choice, "", kPrivate, calls));
     }
-    std::error_code error;
     for (const auto& broker : brokers) {
-        if (std::filesystem::exists(server_properties(broker), error)) {
+        if (is_present(server_properties(broker))) {
             TRY_VOID(write_file_durably(server_properties(broker), kReadAgain, kPrivate, calls));
         }
     }

@@ -214,9 +214,7 @@ Result<Coordinator> find_coordinator(const ClusterFolder& folder) {
         return fail(ErrorKind::not_found,
                     "the cluster has no coordinator yet; `ballast up` creates and starts it");
     }
-    if (!text) {
-        return std::unexpected(text.error());
-    }
+    TRY_VOID(text);
     Coordinator coordinator;
     std::string address;
     const auto read = [&]() -> Result<void> {
@@ -227,9 +225,7 @@ Result<Coordinator> find_coordinator(const ClusterFolder& folder) {
         coordinator.endpoint.address = loopback_of(address);
         return {};
     };
-    if (auto done = read(); !done) {
-        return std::unexpected(in_context(std::move(done).error(), file.string()));
-    }
+    TRY_VOID(in_context(read(), file.string()));
     coordinator.endpoint.port = ports::kCoordinator;
     const auto site = site_of(folder);
     coordinator.deployment = site.deployment;
@@ -325,9 +321,7 @@ Result<Json::Value> ask_coordinator(const Coordinator& coordinator, http::Client
 }
 
 Result<void> check_coordinator_responds(const Result<Coordinator>& found) {
-    if (!found) {
-        return std::unexpected(found.error());
-    }
+    TRY_VOID(found);
     TRY_VOID(ask_coordinator(*found, {.target = "/healthz"}));
     return {};
 }

@@ -23,6 +23,7 @@
 #include "coordinator/platform/local/node_layout.hpp"
 #include "coordinator/platform/local/program_folder.hpp"
 #include "coordinator/state/cluster_index.hpp"
+#include "coordinator/state/owned_files.hpp"
 
 namespace ballast {
 namespace {
@@ -79,19 +80,15 @@ Result<void> unpack(const MachineFiles& files, const MachineRecord& record,
     }
     for (const auto& name : names) {
         if (files.contains(name)) {
-            const auto file = home / name;
-            TRY_VOID(make_folders(file.parent_path(), kPrivateFolder));
-            TRY_VOID(update_file_durably(file, files.at(name), kPrivateFile, calls));
+            TRY_VOID(store_private_file(home / name, files.at(name), calls));
         }
     }
     // Agents that run look there for the coordinator's address; the rest counts from a node's next
     // start on.
     for (const auto& node : record.nodes) {
         const auto nodes = ClusterFolder{home}.node(node).nodes();
-        std::error_code error;
-        if (files.contains(file_name::kNodes) && std::filesystem::exists(nodes, error)) {
-            TRY([[maybe_unused]] const bool written,
-                update_file_durably(nodes, files.at(file_name::kNodes), kPrivateFile, calls));
+        if (files.contains(file_name::kNodes) && is_present(nodes)) {
+            TRY_VOID(update_file_durably(nodes, files.at(file_name::kNodes), kPrivateFile, calls));
         }
     }
     return {};
@@ -161,10 +158,9 @@ Result<std::vector<std::string>> start_services(const std::vector<MachineService
             }
         }
         TRY_VOID(make_folders(folder.run(), kPrivateFolder));
-        TRY([[maybe_unused]] const auto process,
-            processes.start_detached(
-                {programs / "ballast-init", "--node-dir", folder.root, "--agent", service.program},
-                folder.init_log()));
+        TRY_VOID(processes.start_detached(
+            {programs / "ballast-init", "--node-dir", folder.root, "--agent", service.program},
+            folder.init_log()));
         started.push_back(service.name);
     }
     return started;

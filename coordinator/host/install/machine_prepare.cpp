@@ -38,18 +38,13 @@ Result<Hosts> read_hosts(const PrepareInputs& inputs) {
     if (!inputs.coordinator.empty()) {
         TRY(hosts.text, with_coordinator(hosts.text, inputs.coordinator));
     }
-    auto machines = read_hosts_file(hosts.text, inputs.hosts.string());
-    if (!machines) {
-        return fail(ErrorKind::invalid, document::to_lines(machines.error()));
-    }
-    hosts.machines = *std::move(machines);
+    TRY(hosts.machines, document::to_result(read_hosts_file(hosts.text, inputs.hosts.string())));
     return hosts;
 }
 
 // False: there is no cluster in it yet.
 Result<bool> has_machines(const ClusterFolder& folder) {
-    std::error_code error;
-    const bool is_there = std::filesystem::exists(folder.document(), error);
+    const bool is_there = is_present(folder.document());
     if (is_there && !is_on_machines(folder)) {
         return fail(ErrorKind::refused, fmt::format("{} already contains a single-host cluster: "
                                                     "choose another name for the new cluster",
@@ -222,8 +217,7 @@ Result<void> review_bundles(const PrepareInputs& inputs, const BundleSource& sou
 
 // None of a new cluster. The coordinator's folder is written last: without it no archive has left.
 Result<ClusterNodes> placed_nodes(const ClusterFolder& folder) {
-    std::error_code error;
-    if (!std::filesystem::exists(folder.coordinator_identity(), error)) {
+    if (!is_present(folder.coordinator_identity())) {
         return ClusterNodes{};
     }
     TRY(const auto present, read_cluster_document(folder));
@@ -304,8 +298,7 @@ Result<PreparedMachines> prepare_machines(const PrepareInputs& inputs) {
         TRY_VOID(copy_journal(folder, layout.cluster.coordinator));
     }
     // First: from here on `up` and `down` keep away.
-    TRY([[maybe_unused]] const bool kept,
-        update_file_durably(folder.hosts(), hosts.text, kPrivateFile));
+    TRY_VOID(update_file_durably(folder.hosts(), hosts.text, kPrivateFile));
     TRY_VOID(write_file_durably(folder.root / kBundleFile, to_json(set), kPrivateFile));
     if (set.coordinator_since == set.generation) {
         TRY_VOID(store_placement(
@@ -321,9 +314,7 @@ Result<PreparedMachines> prepare_machines(const PrepareInputs& inputs) {
     TRY_VOID(make_folders(output, kPrivateFolder));
     const auto write = [&](const std::string& whose,
                            const Result<MachineFiles>& files) -> Result<void> {
-        if (!files) {
-            return std::unexpected(files.error());
-        }
+        TRY_VOID(files);
         made.archives.push_back(output / fmt::format("{}-{}.tar.gz", name, whose));
         return write_machine_archive(made.archives.back(), name, *files);
     };
@@ -366,8 +357,7 @@ Result<void> add_cluster_from(const MachineFiles& files) {
     TRY_VOID(has_machines(folder));
     for (const auto& [file, content] : files) {
         TRY_VOID(make_folders((folder.root / file).parent_path(), kPrivateFolder));
-        TRY([[maybe_unused]] const bool written,
-            update_file_durably(folder.root / file, content, kPrivateFile));
+        TRY_VOID(update_file_durably(folder.root / file, content, kPrivateFile));
     }
     TRY_VOID(write_placed_cluster(folder, document, cluster));
     return index.add({name, folder.root});

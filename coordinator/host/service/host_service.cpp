@@ -6,6 +6,8 @@
 #include <set>
 #include <tuple>
 
+#include "common/base/collect.hpp"
+#include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "common/document/document.hpp"
 #include "coordinator/host/service/host_setup.hpp"
@@ -198,9 +200,7 @@ Result<std::chrono::milliseconds> HostService::pull() {
     for (const auto& [node, id] : failed_starts_) {
         report_.done[node].state_id = id;
     }
-    Json::Value body;
-    body["version"] = version_;
-    body["report"] = to_json_value(report_);
+    const auto body = json_object({{"version", version_}, {"report", to_json_value(report_)}});
     TRY(const auto answer, ask_("/v1/host/assignment", body));
     const JsonView view(answer);
     TRY(update_.version, view.string_or("update_to", ""));
@@ -246,12 +246,9 @@ Result<void> HostService::store_members() {
         }
     }
     TRY(const auto members, parse_cluster_nodes(assignment_.members));
-    record_.nodes.clear();
-    for (const auto& node : members.nodes) {
-        if (assignment_.nodes.contains(node.name)) {
-            record_.nodes.push_back(node.name);
-        }
-    }
+    record_.nodes = to_vector_if(
+        members.nodes, [&](const auto& node) { return assignment_.nodes.contains(node.name); },
+        &ClusterNode::name);
     TRY_VOID(update_file_durably(folder_.root / file_name::kMachine, to_json_text(record_),
                                  kPrivateFile));
     return {};
@@ -311,10 +308,8 @@ Result<void> HostService::work_on(const std::string& node) {
 }
 
 Result<void> HostService::save_done() {
-    Json::Value root;
-    root["done"] = to_json_value(done_);
-    TRY_VOID(update_file_durably(HostServiceFiles(folder_.root).done(), to_json(root, true) + "\n",
-                                 kPrivateFile));
+    const auto text = to_json(json_object({{"done", to_json_value(done_)}}), true) + "\n";
+    TRY_VOID(update_file_durably(HostServiceFiles(folder_.root).done(), text, kPrivateFile));
     return {};
 }
 
@@ -323,10 +318,7 @@ Result<void> HostService::work() {
     failed_starts_.clear();
     TRY_VOID(keep_host_key(folder_, assignment_.trust, ask_));
     TRY_VOID(store_members());
-    std::set<std::string> names;
-    for (const auto& entry : assignment_.nodes) {
-        names.insert(entry.first);
-    }
+    auto names = to_set(assignment_.nodes, [](const auto& entry) { return entry.first; });
     for (const auto& entry : assignment_.requests) {
         names.insert(entry.first);
     }

@@ -9,11 +9,13 @@
 
 #include "common/agent_api/members.hpp"
 #include "common/base/bytes.hpp"
+#include "common/base/collect.hpp"
 #include "common/base/files.hpp"
 #include "common/cluster/replication_password.hpp"
 #include "common/net/address.hpp"
 #include "coordinator/model/recent_time.hpp"
 #include "coordinator/platform/hosts/hosts_file.hpp"
+#include "coordinator/state/owned_files.hpp"
 
 namespace ballast {
 namespace {
@@ -136,8 +138,7 @@ Result<JoinedHost> read_host(const ClusterFolder& folder, const std::string& nam
                     "no host named " + name + " has joined; `ballast hosts` lists the hosts");
     }
     TRY(const auto text, read_file(file));
-    const auto host = parse_joined_host(name, text);
-    return host ? host : std::unexpected(in_context(host.error(), file.string()));
+    return in_context(parse_joined_host(name, text), file.string());
 }
 
 void add_report(const ClusterFolder& folder, JoinedHost& host) {
@@ -176,10 +177,7 @@ Result<std::vector<JoinedHost>> read_joined_hosts(const ClusterFolder& folder) {
 }
 
 Result<void> save_host(const ClusterFolder& folder, const JoinedHost& host) {
-    const auto file = record_file(folder, host.name);
-    TRY_VOID(make_folders(file.parent_path(), kPrivateFolder));
-    TRY_VOID(update_file_durably(file, to_json(host), kPrivateFile));
-    return {};
+    return store_private_file(record_file(folder, host.name), to_json(host));
 }
 
 Result<void> forget_host(const ClusterFolder& folder, const std::string& name) {
@@ -196,8 +194,7 @@ Result<void> forget_host(const ClusterFolder& folder, const std::string& name) {
 Result<void> save_report(const ClusterFolder& folder, const std::string& name,
                          const HostReport& report) {
     const auto file = report_file(folder, name);
-    TRY_VOID(make_folders(file.parent_path(), kPrivateFolder));
-    TRY_VOID(update_file_durably(file, to_json(to_json_value(report)), kPrivateFile));
+    TRY_VOID(store_private_file(file, to_json(to_json_value(report))));
     if (::utimensat(AT_FDCWD, file.c_str(), nullptr, 0) != 0) {
         return std::unexpected(system_error("cannot update " + file.string(), errno));
     }
@@ -210,13 +207,9 @@ Result<ClusterNodes> read_members(const ClusterFolder& folder) {
 }
 
 std::vector<std::string> members_at(const ClusterNodes& members, const std::string& address) {
-    std::vector<std::string> names;
-    for (const auto& node : members.nodes) {
-        if (node.address == address) {
-            names.push_back(node.name);
-        }
-    }
-    return names;
+    return to_vector_if(
+        members.nodes, [&](const auto& node) { return node.address == address; },
+        &ClusterNode::name);
 }
 
 bool has_same_placement(const ClusterNodes& one, const ClusterNodes& other) {
@@ -245,11 +238,6 @@ Result<std::string> find_replication_password(const ClusterFolder& folder) {
 std::string new_request_id() {
     constexpr std::size_t kIdBytes = 8;
     return random_hex(kIdBytes);
-}
-
-bool is_present(const std::filesystem::path& path) {
-    std::error_code error;
-    return std::filesystem::exists(path, error);
 }
 
 std::string new_host_subject() {

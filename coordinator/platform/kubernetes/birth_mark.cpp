@@ -48,18 +48,13 @@ Result<BirthMark> read_birth_mark(const Json::Value& config_map) {
     const auto name = fmt::format("ConfigMap {}: ", config_map["metadata"]["name"].asString());
     mark.files.document.name.clear();
     if (data.isMember(file_name::kDocument)) {
-        auto document = document::read_accepted(data[file_name::kDocument].asString(),
-                                                name + file_name::kDocument);
-        if (!document) {
-            return fail(ErrorKind::invalid, document::to_lines(document.error()));
-        }
-        mark.files.document = *std::move(document);
+        TRY(mark.files.document,
+            document::to_result(document::read_accepted(data[file_name::kDocument].asString(),
+                                                        name + file_name::kDocument)));
     }
-    auto nodes = parse_cluster_nodes(data.get(file_name::kNodes, "").asString());
-    if (!nodes) {
-        return std::unexpected(in_context(std::move(nodes).error(), name + file_name::kNodes));
-    }
-    mark.files.nodes = *std::move(nodes);
+    TRY(mark.files.nodes,
+        in_context(parse_cluster_nodes(data.get(file_name::kNodes, "").asString()),
+                   name + file_name::kNodes));
     mark.oldest_kafka = data.get(kOldestKafka, "").asString();
     mark.cancelled_scaling = data.get(kCancelledScaling, "").asString();
     mark.joined = read_joined(data.get(kJoined, "").asString());

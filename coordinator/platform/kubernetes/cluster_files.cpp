@@ -60,22 +60,16 @@ Result<ClusterFiles> parse_cluster_files(const std::string& document, const std:
     // Unlike a person's file, the chart may bring controllers to a cluster that has ZooKeeper.
     const auto known = accepted == nullptr ? document::Document{}
                                            : with_replicas(accepted->document, Role::controller, 1);
-    auto reading = document::read(document, document_file, accepted == nullptr ? nullptr : &known,
-                                  /*may_add_pools=*/true, {}, reach);
-    if (!reading) {
-        return fail(ErrorKind::invalid, document::to_lines(reading.error()));
-    }
-    files.document = with_administrator(std::move(reading->document));
+    TRY(auto reading, document::to_result(document::read(document, document_file,
+                                                         accepted == nullptr ? nullptr : &known,
+                                                         /*may_add_pools=*/true, {}, reach)));
+    files.document = with_administrator(std::move(reading.document));
     // With neither, the cluster exists, but what it has accepted is not known.
     if (accepted != nullptr || reach != document::Reach::unknown) {
         TRY_VOID(check_no_new_secret(files.document, known, document_file));
     }
     TRY_VOID(check_name(files.document.name, cluster, document_file));
-    auto nodes = parse_cluster_nodes(nodes_text);
-    if (!nodes) {
-        return std::unexpected(in_context(std::move(nodes).error(), nodes_file));
-    }
-    files.nodes = *std::move(nodes);
+    TRY(files.nodes, in_context(parse_cluster_nodes(nodes_text), nodes_file));
     TRY_VOID(check_name(files.nodes.cluster, cluster, nodes_file));
     if (files.nodes.coordinator.empty()) {
         return fail(

@@ -24,11 +24,8 @@ namespace {
 
 // The number after `key` in a file of "key 123 kB" or "key 123" lines.
 std::optional<std::int64_t> number_after(const std::filesystem::path& file, std::string_view key) {
-    const auto text = read_file(file);
-    if (!text) {
-        return std::nullopt;
-    }
-    for (const auto line : split(*text, '\n')) {
+    const auto text = read_file(file).value_or("");
+    for (const auto line : split(text, '\n')) {
         if (line.starts_with(key)) {
             const auto rest = trim(line.substr(key.size()));
             return parse_integer(rest.substr(0, rest.find(' ')));
@@ -71,8 +68,7 @@ std::int64_t least_room(std::filesystem::path folder, const std::filesystem::pat
 
 // The nearest folder that exists: where the missing ones would be made.
 std::filesystem::path existing_folder(std::filesystem::path folder) {
-    std::error_code error;
-    while (!std::filesystem::exists(folder, error) && folder.has_relative_path()) {
+    while (!is_present(folder) && folder.has_relative_path()) {
         folder = folder.parent_path();
     }
     return folder;

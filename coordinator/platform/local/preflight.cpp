@@ -4,6 +4,7 @@
 
 #include <map>
 
+#include "common/base/collect.hpp"
 #include "common/base/display_width.hpp"
 #include "common/base/memory_maps.hpp"
 #include "common/base/units.hpp"
@@ -75,12 +76,6 @@ std::string words(const BusyPort& busy) {
             : fmt::format(": {} is using it; stop that process", busy.holder));
 }
 
-void judge_ports(const MachineFacts& facts, std::vector<Finding>& findings) {
-    for (const auto& busy : facts.busy_ports) {
-        findings.push_back({true, words(busy)});
-    }
-}
-
 }  // namespace
 
 std::int64_t memory_of_node(const document::Document& document, Role role) {
@@ -122,7 +117,9 @@ std::vector<Finding> judge_machine(const MachineFacts& facts, const Demand& dema
     auto findings = judge_disks(facts.disks, demand);
     judge_memory(facts, demand, findings);
     judge_open_files(facts, findings);
-    judge_ports(facts, findings);
+    for (const auto& busy : facts.busy_ports) {
+        findings.push_back({true, words(busy)});
+    }
     return findings;
 }
 
@@ -229,12 +226,11 @@ std::vector<Finding> judge_kafka_home(const std::filesystem::path& home) {
 }
 
 std::vector<Finding> judge_coordinator(const std::vector<BusyPort>& busy) {
-    std::vector<Finding> findings;
-    for (const auto& port : busy) {
-        findings.push_back({false, words(port) + ". Until then, the cluster runs without health "
-                                                 "checks, rolling restarts and the dashboard"});
-    }
-    return findings;
+    return to_vector(busy, [](const BusyPort& port) {
+        return Finding{false, words(port) +
+                                  ". Until then, the cluster runs without health "
+                                  "checks, rolling restarts and the dashboard"};
+    });
 }
 
 std::vector<ListenPort> ports_of(const NodeIdentity& node) {

@@ -6,6 +6,7 @@
 
 #include "common/agent_api/at_once.hpp"
 #include "common/agent_api/ensemble.hpp"
+#include "common/base/collect.hpp"
 #include "coordinator/reconcile/actions/action.hpp"
 #include "coordinator/reconcile/member_stages.hpp"
 
@@ -28,7 +29,7 @@ Result<Membership> ask_server(const AdminCluster& cluster, int id, Ask ask) {
         return fail(ErrorKind::not_found, fmt::format("there is no node zookeeper-{}", id));
     }
     auto answer = agent_api::ask_each<Membership>(cluster.agents, {*server}, ask).front();
-    return answer ? answer : std::unexpected(in_context(answer.error(), server->name));
+    return in_context(std::move(answer), server->name);
 }
 
 // A server that joins is asked itself. A removal goes to zookeeper-1, which always stays. The last
@@ -49,9 +50,7 @@ Result<ActionReport> take_member_step(const AdminCluster& cluster, int count) {
     if (step.confirms && (changed || changed.error().code == "SUPER_UNKNOWN")) {
         return ActionReport{};
     }
-    if (!changed) {
-        return std::unexpected(changed.error());
-    }
+    TRY_VOID(changed);
     return ActionReport{
         .pending = fmt::format("it has {} voters", changed->voters()),
         .notes = {fmt::format("zookeeper-{} {}; the ensemble has {} voters", step.id,
@@ -73,20 +72,15 @@ Result<ActionReport> tell_ensemble(const ActionContext& context, const Operation
     std::erase_if(nodes, [&](const NodeIdentity& node) {
         return std::ranges::count(operation.staged->goal.leaving, node.name) != 0;
     });
-    std::vector<ZooKeeperPeer> servers;
-    for (const auto& node : nodes) {
-        if (node.role == Role::zookeeper) {
-            servers.push_back({node.id, node.address});
-        }
-    }
+    auto servers = to_vector_if(
+        nodes, [](const auto& node) { return node.role == Role::zookeeper; },
+        [](const auto& node) { return ZooKeeperPeer{node.id, node.address}; });
     const auto answers = agent_api::ask_each<void>(
         context.cluster.agents, nodes, [&](agent_api::Agent& agent, std::size_t /*index*/) {
             return agent_api::tell_peers(agent, {.zookeepers = servers}, agent_api::kCommandLimit);
         });
     for (std::size_t i = 0; i < nodes.size(); ++i) {
-        if (!answers[i]) {
-            return std::unexpected(in_context(answers[i].error(), nodes[i].name));
-        }
+        TRY_VOID(in_context(answers[i], nodes[i].name));
     }
     return ActionReport{};
 }

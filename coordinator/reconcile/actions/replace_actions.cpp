@@ -7,6 +7,7 @@
 
 #include "common/agent_api/at_once.hpp"
 #include "common/base/bytes.hpp"
+#include "common/base/collect.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "common/kafka/broker_questions.hpp"
@@ -63,11 +64,8 @@ Result<NodeIdentity> replaced_node(const ActionContext& context, const Goal& goa
 }
 
 Result<agent_api::NodeReport> ask_replaced(const ActionContext& context, const NodeIdentity& node) {
-    auto report = std::move(agent_api::ask_nodes(context.cluster.agents, {node}).front());
-    if (!report) {
-        return std::unexpected(in_context(report.error(), "its agent is not responding"));
-    }
-    return report;
+    return in_context(std::move(agent_api::ask_nodes(context.cluster.agents, {node}).front()),
+                      "its agent is not responding");
 }
 
 // A broker with several disks may have lost only one of them.
@@ -100,12 +98,7 @@ Result<LossSurvey> survey_loss(const ActionContext& context, const NodeIdentity&
 }
 
 std::vector<std::string> offline_brokers(const LostReplicas& lost) {
-    std::vector<std::string> names;
-    names.reserve(lost.away_brokers.size());
-    for (const auto id : lost.away_brokers) {
-        names.push_back(node_name(Role::kafka, id));
-    }
-    return names;
+    return to_vector(lost.away_brokers, [&](const auto id) { return node_name(Role::kafka, id); });
 }
 
 std::string offline_replicas_text(const std::string& node, const LostReplicas& lost) {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/base/advice.hpp"
+#include "common/base/collect.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/admin/certificates/rotation.hpp"
@@ -131,7 +132,7 @@ Result<void> check_pods_can_be_replaced(const ActionContext& context, const Goal
 
 Result<Prepared> checked_rotation(const ActionContext& context, Goal goal) {
     const auto& folder = context.cluster.folder;
-    TRY([[maybe_unused]] const auto signer, signing_authority(folder));
+    TRY_VOID(signing_authority(folder));
     if (is_host_installation(folder) && !context.instances.is_managed()) {
         return fail(ErrorKind::refused,
                     "cannot send new certificates to hosts that have not joined the cluster; run "
@@ -161,11 +162,8 @@ Result<Prepared> prepare(const ActionContext& context,
                          const api::RotateCertificatesRequest& request) {
     Goal goal;
     goal.policy = context.policy;
-    const auto names = *request.nodes;
-    TRY(const auto nodes, choose_nodes(context.cluster.nodes, names));
-    for (const auto& node : nodes) {
-        goal.nodes.push_back(node.name);
-    }
+    TRY(const auto nodes, choose_nodes(context.cluster.nodes, *request.nodes));
+    goal.nodes = to_vector(nodes, &NodeIdentity::name);
     return checked_rotation(context, std::move(goal));
 }
 
