@@ -10,11 +10,15 @@ namespace {
 
 void read_features(Reader& tags, ApiVersions& response) {
     constexpr std::uint32_t kSupportedFeatures = 0;
+    constexpr std::uint32_t kFeaturesEpoch = 1;
     constexpr std::uint32_t kFinalizedFeatures = 2;
     constexpr std::uint32_t kZkMigrationReady = 3;
     for (auto left = tags.unsigned_varint(); left > 0 && !tags.failed(); --left) {
         const auto tag = tags.unsigned_varint();
         Reader field(tags.raw(tags.unsigned_varint()));
+        if (tag == kFeaturesEpoch) {
+            response.features_epoch = field.int64();
+        }
         if (tag == kZkMigrationReady && field.int8() != 0) {
             response.supported.push_back({.name = kZooKeeperMigration, .level = 1});
         }

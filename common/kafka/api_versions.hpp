@@ -17,6 +17,8 @@ struct ApiVersions {
     std::vector<VersionRange> ranges;
     std::vector<FeatureLevel> features = {};   // that the cluster has finalized
     std::vector<FeatureLevel> supported = {};  // the highest levels that this node supports
+    // On a KRaft broker, this is the offset of the metadata image from which it answers.
+    std::int64_t features_epoch = -1;
 };
 
 std::string encode_api_versions(std::int16_t version, std::size_t padding = 0);

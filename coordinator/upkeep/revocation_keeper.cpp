@@ -1,5 +1,6 @@
 #include "coordinator/upkeep/revocation_keeper.hpp"
 
+#include <algorithm>
 #include <chrono>
 #include <map>
 #include <set>
@@ -33,6 +34,7 @@ class RevocationKeeper {
                 co_await read();
             }
         }
+        co_await follow();
         report();
     }
 
@@ -48,6 +50,8 @@ class RevocationKeeper {
     bool is_empty_ = true;
     SteadyTime next_read_;
     SteadyTime next_delivery_;
+    SteadyTime next_follow_;
+    MetadataProgress metadata_;  // since the list last changed
     std::string failure_;
     std::map<std::string, SteadyTime> unenforced_since_;
     std::vector<Notice> notices_;
@@ -60,7 +64,9 @@ class RevocationKeeper {
             drop_expired_revocations(list, now);
             return std::pair(revocations_digest(list), list.empty());
         });
-        digest_ = found.first;
+        if (std::exchange(digest_, found.first) != found.first) {
+            metadata_ = {};
+        }
         is_empty_ = found.second;
         next_read_ = parts_.clock.steady() + kRetry;
     }
@@ -94,12 +100,31 @@ class RevocationKeeper {
         next_delivery_ = delivered ? SteadyTime{} : parts_.clock.steady() + kRetry;
     }
 
+    boost::asio::awaitable<void> follow() {
+        const auto proofs = revocation_proofs(parts_.views.view());
+        const auto awaits = [&](const RevocationProof& one) { return metadata_.awaits(one); };
+        if (is_empty_ || parts_.clock.steady() < next_follow_ ||
+            std::ranges::none_of(proofs, awaits)) {
+            co_return;
+        }
+        AdminWork work = [&](const AdminCluster& cluster) {
+            // A revocation holds this lock from its entry in the list until Kafka has the change.
+            if (metadata_.mark || lock_state(cluster.folder)) {
+                follow_metadata(cluster, proofs, metadata_);
+            }
+            return std::string();
+        };
+        (void)co_await administer_(std::move(work));  // The brokers then stay unproved.
+        next_follow_ = parts_.clock.steady() + kRetry;
+    }
+
     void report() {
         const auto now = parts_.clock.steady();
         auto before = std::exchange(unenforced_since_, {});
         std::vector<Unenforced> lasting;
         if (!is_empty_) {
-            for (auto& broker : find_unenforced(revocation_proofs(parts_.views.view()), digest_)) {
+            for (auto& broker :
+                 find_unenforced(revocation_proofs(parts_.views.view()), digest_, metadata_)) {
                 const auto since = before.try_emplace(broker.node, now).first->second;
                 unenforced_since_[broker.node] = since;
                 if (!broker.may_pass || now - since >= kGrace) {

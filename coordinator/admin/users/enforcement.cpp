@@ -4,17 +4,23 @@
 #include <cstddef>
 #include <iterator>
 #include <optional>
+#include <ranges>
 #include <string>
 #include <utility>
 
 #include "common/agent_api/at_once.hpp"
 #include "common/base/clock.hpp"
 #include "common/cluster/revocations.hpp"
+#include "common/document/listeners.hpp"
+#include "common/document/principals.hpp"
 #include "common/kafka/broker_questions.hpp"
+#include "common/kafka/describe_quorum.hpp"
 #include "common/kafka/exchange.hpp"
 #include "common/kafka/metadata.hpp"
+#include "common/kafka/scram_users.hpp"
 #include "coordinator/admin/support/log_source.hpp"
 #include "coordinator/admin/users/revoked_users.hpp"
+#include "coordinator/credentials/user_accounts.hpp"
 #include "coordinator/state/revocation_file.hpp"
 
 namespace ballast {
@@ -41,7 +47,8 @@ std::vector<RevocationProof> ask_for_proofs(const AdminCluster& cluster) {
             proofs.push_back({.node = brokers[i].name,
                               .answers = true,
                               .held = report->revocations_held,
-                              .obstacle = report->revocations_obstacle.value_or("")});
+                              .obstacle = report->revocations_obstacle.value_or(""),
+                              .may_serve = may_serve_clients(report->incarnation, report->state)});
             continue;
         }
         if (!metadata) {
@@ -55,7 +62,84 @@ std::vector<RevocationProof> ask_for_proofs(const AdminCluster& cluster) {
     return proofs;
 }
 
+// It has no value with ZooKeeper. There, a broker reads the users from ZooKeeper for each request,
+// so an answer shows that it still gets the changes.
+using MetadataOffset = std::optional<std::int64_t>;
+boost::asio::awaitable<Result<MetadataOffset>> ask_metadata_offset(AskedBroker& broker,
+                                                                   kafka::CallLimit limit) {
+    auto& exchange = broker.exchange;
+    CO_TRY_VOID(co_await exchange.negotiate(limit));
+    if (kafka::level_of(exchange.api_versions().features, kafka::kMetadataVersion) > 0) {
+        co_return exchange.api_versions().features_epoch;
+    }
+    const std::vector<std::string> anybody{"ballast-agent"};
+    CO_TRY_VOID(co_await exchange.ask(kafka::ApiKey::describe_user_scram_credentials,
+                                      kafka::encode_describe_scram_users(anybody),
+                                      kafka::decode_describe_scram_users, limit));
+    co_return std::nullopt;
+}
+
+MetadataOffset ask_last_committed(AskedBrokers& brokers, AskedBroker* through) {
+    const auto answers = brokers.ask_each<kafka::QuorumDescription>(
+        {through}, [](AskedBroker& one, kafka::CallLimit limit) {
+            return one.exchange.ask(kafka::ApiKey::describe_quorum, kafka::encode_describe_quorum(),
+                                    kafka::decode_any_describe_quorum, limit);
+        });
+    const auto& quorum = answers.front();
+    return quorum && quorum->error == 0 && quorum->high_watermark > 0
+               ? MetadataOffset(quorum->high_watermark - 1)
+               : std::nullopt;
+}
+
+bool has_sasl_listener(const document::Document& document) {
+    return accepts_tickets_or_tokens(document) ||
+           !required_credentials(document).mechanisms.empty();
+}
+
 }  // namespace
+
+void follow_metadata(const AdminCluster& cluster, const std::vector<RevocationProof>& proofs,
+                     MetadataProgress& progress) {
+    const auto document = cluster.document();
+    if (!document) {
+        return;
+    }
+    auto awaited = cluster;
+    std::erase_if(awaited.nodes, [&](const NodeIdentity& node) {
+        const auto proof = std::ranges::find(proofs, node.name, &RevocationProof::node);
+        return proof == proofs.end() || !progress.awaits(*proof);
+    });
+    if (!has_sasl_listener(*document)) {  // The list alone ends a certificate.
+        for (const auto& node : awaited.nodes) {
+            progress.applied.insert(node.name);
+        }
+        return;
+    }
+    AskedBrokers brokers(broker_agents(awaited), agent_api::kAnswerLimit);
+    const auto all = brokers.all();
+    const auto offsets = brokers.ask_each<MetadataOffset>(all, ask_metadata_offset);
+    const auto offset_of = [&](std::size_t i) { return offsets[i].value_or(std::nullopt); };
+    // The broker that has come furthest is the likeliest to reach the quorum's leader.
+    if (!progress.mark && !all.empty()) {
+        const auto best =
+            std::ranges::max(std::views::iota(std::size_t{0}, all.size()), {}, offset_of);
+        if (const auto end =
+                offset_of(best) ? ask_last_committed(brokers, all[best]) : std::nullopt) {
+            progress.mark = std::max(end, offset_of(best));
+        }
+    }
+    // By default, an idle controller writes a record every 500 ms.
+    const std::string idle_key = "metadata.max.idle.interval.ms";
+    const bool has_next = !document->kafka.config.contains(idle_key) &&
+                          !document->controllers.config.contains(idle_key);
+    for (std::size_t i = 0; i < all.size(); ++i) {
+        if (const auto offset = offset_of(i)) {
+            progress.note(all[i]->agent.name, *offset, has_next);
+        } else if (offsets[i]) {
+            progress.applied.insert(all[i]->agent.name);
+        }
+    }
+}
 
 Result<void> deliver_revocations(const AdminCluster& cluster,
                                  const std::vector<NodeIdentity>& nodes) {
@@ -104,6 +188,7 @@ std::vector<Unenforced> enforce_revocations(const AdminCluster& cluster,
                                             std::chrono::milliseconds limit) {
     const SystemClock clock;
     const auto end = clock.steady() + limit;
+    MetadataProgress metadata;
     for (bool is_delivered = false;;) {
         // The proofs show what a failure means.
         is_delivered = is_delivered || deliver_revocations(cluster, cluster.nodes).has_value();
@@ -111,11 +196,13 @@ std::vector<Unenforced> enforce_revocations(const AdminCluster& cluster,
         if (list.empty()) {
             return {};
         }
-        auto left = find_unenforced(ask_for_proofs(cluster), revocations_digest(list));
+        const auto proofs = ask_for_proofs(cluster);
+        follow_metadata(cluster, proofs, metadata);
+        auto left = find_unenforced(proofs, revocations_digest(list), metadata);
         if (std::ranges::none_of(left, &Unenforced::may_pass) || clock.steady() >= end) {
             return left;
         }
-        pause_for(std::chrono::milliseconds{10}, {});
+        pause_for(std::chrono::milliseconds{25}, {});
     }
 }
 

@@ -18,6 +18,10 @@ namespace ballast {
 Result<void> deliver_revocations(const AdminCluster& cluster,
                                  const std::vector<NodeIdentity>& nodes);
 
+// Asks the brokers that `progress` awaits. Its first call must follow the change.
+void follow_metadata(const AdminCluster& cluster, const std::vector<RevocationProof>& proofs,
+                     MetadataProgress& progress);
+
 // Delivers the list to all nodes. Returns the brokers that do not enforce it, as soon as waiting
 // cannot help any of them, or after `limit`.
 std::vector<Unenforced> enforce_revocations(const AdminCluster& cluster,

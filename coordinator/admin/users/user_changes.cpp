@@ -236,11 +236,6 @@ Result<AdminAnswer> serve_user_delete(const AdminCluster& cluster, const AdminRe
         .has_files = false};
     TRY(auto answer, change_user(cluster, request, std::move(overrides), command));
     auto left = removal.await_enforcement();
-    if (const auto known = ClusterIssuer(cluster).mechanisms(name); known && !known->empty()) {
-        left.emplace_back(
-            "a broker that is behind with the metadata still accepts the password; see `ballast "
-            "health`");
-    }
     if (logs_in_elsewhere) {
         left.emplace_back(
             "a Kerberos or OAuth login of this name works again after its connections are closed, "

@@ -72,16 +72,9 @@ RemovalSteps UserRemoval::steps() {
 
 std::vector<std::string> UserRemoval::await_enforcement() const {
     constexpr std::chrono::seconds kProofTakes{15};
-    std::map<std::string, std::vector<std::string>> nodes_by_reason;
-    for (const auto& broker : enforce_revocations(cluster_, kProofTakes)) {
-        nodes_by_reason[broker.reason + "; " + broker.next_step].push_back(broker.node);
-    }
     auto left = refusals_;
-    for (const auto& [reason, nodes] : nodes_by_reason) {
-        left.push_back(fmt::format("certificates and open connections still work on {}{} {}",
-                                   join(nodes, ", "),
-                                   nodes.size() == 1 ? ", which" : ", each of which", reason));
-    }
+    std::ranges::move(unenforced_sentences(enforce_revocations(cluster_, kProofTakes)),
+                      std::back_inserter(left));
     for (const auto* const key : {"delegation.token.secret.key", "delegation.token.master.key"}) {
         if (document_.kafka.config.contains(key)) {
             left.emplace_back(

@@ -6,14 +6,15 @@
 #include <utility>
 
 #include "common/agent_api/revocation_obstacles.hpp"
+#include "common/base/collect.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/plan/evidence.hpp"
 
 namespace ballast {
 namespace {
 
-std::optional<Unenforced> judge_enforcement(const RevocationProof& broker,
-                                            std::string_view digest) {
+std::optional<Unenforced> judge_enforcement(const RevocationProof& broker, std::string_view digest,
+                                            const MetadataProgress& metadata) {
     namespace obstacles = agent_api::revocation_obstacle;
     if (!broker.answers) {
         if (!broker.is_registered) {
@@ -43,16 +44,33 @@ std::optional<Unenforced> judge_enforcement(const RevocationProof& broker,
         return Unenforced{broker.node, "has not loaded the current list of revoked users",
                           "look for the cause with `ballast events` and `ballast health`", true};
     }
+    if (metadata.awaits(broker)) {
+        return Unenforced{broker.node, "has not shown that it has the current passwords and ACLs",
+                          "restore its connection to the controllers or ZooKeeper, or stop it",
+                          true};
+    }
     return std::nullopt;
 }
 
 }  // namespace
 
+bool may_serve_clients(std::string_view incarnation, std::string_view state) {
+    return !incarnation.empty() && state != node_state::kStarting &&
+           state != node_state::kRecovering;
+}
+
+void MetadataProgress::note(const std::string& node, std::int64_t offset, bool has_next) {
+    if (mark && offset >= *mark &&
+        (!has_next || offset > reached.try_emplace(node, offset).first->second)) {
+        applied.insert(node);
+    }
+}
+
 std::vector<Unenforced> find_unenforced(const std::vector<RevocationProof>& brokers,
-                                        std::string_view digest) {
+                                        std::string_view digest, const MetadataProgress& metadata) {
     std::vector<Unenforced> found;
     for (const auto& broker : brokers) {
-        if (auto unenforced = judge_enforcement(broker, digest)) {
+        if (auto unenforced = judge_enforcement(broker, digest, metadata)) {
             found.push_back(*std::move(unenforced));
         }
     }
@@ -68,7 +86,8 @@ std::vector<RevocationProof> revocation_proofs(const coordinator::ClusterView& v
                               .is_registered = !coordinator::has_fresh_metadata(view) ||
                                                coordinator::is_registered(view.kafka, node.id),
                               .held = node.revocations_held,
-                              .obstacle = node.revocations_obstacle});
+                              .obstacle = node.revocations_obstacle,
+                              .may_serve = may_serve_clients(node.incarnation, node.state)});
         }
     }
     return proofs;
@@ -81,16 +100,22 @@ std::vector<coordinator::Notice> unenforced_notices(const std::vector<Unenforced
     }
     std::vector<coordinator::Notice> notices;
     for (const auto& [cause, nodes] : by_reason) {
-        notices.push_back({.code = "REVOCATIONS_NOT_ENFORCED",
-                           .message = fmt::format(
-                               "revoked certificates or the open connections of revoked users "
-                               "may still work on {}: {} {}",
-                               join(nodes, ", "), nodes.size() == 1 ? "it" : "each", cause.first),
-                           .next_step = cause.second,
-                           .degrades = true,
-                           .nodes = nodes});
+        notices.push_back(
+            {.code = "REVOCATIONS_NOT_ENFORCED",
+             .message =
+                 fmt::format("earlier credentials or open connections may still work on {}: {} {}",
+                             join(nodes, ", "), nodes.size() == 1 ? "it" : "each", cause.first),
+             .next_step = cause.second,
+             .degrades = true,
+             .nodes = nodes});
     }
     return notices;
+}
+
+std::vector<std::string> unenforced_sentences(const std::vector<Unenforced>& brokers) {
+    return to_vector(unenforced_notices(brokers), [](const coordinator::Notice& notice) {
+        return notice.message + "; " + notice.next_step;
+    });
 }
 
 }  // namespace ballast

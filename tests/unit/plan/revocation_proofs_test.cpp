@@ -20,7 +20,7 @@ TEST(RevocationProofs, AreMissingUnlessTheBrokerHasLoadedTheListOrIsDown) {
         {.node = "old-jvm", .answers = true, .held = "new", .obstacle = "NEEDS_RESTART"},
         {.node = "own", .answers = true, .held = "new", .obstacle = "OWN_BUILDER"},
         {.node = "cached", .answers = true, .held = "new", .obstacle = "CACHED_PRINCIPAL"}};
-    const auto found = find_unenforced(brokers, "new");
+    const auto found = find_unenforced(brokers, "new", {});
     std::vector<std::string> passing;
     std::vector<std::string> lasting;
     for (const auto& broker : found) {
@@ -36,6 +36,25 @@ TEST(RevocationProofs, AreMissingUnlessTheBrokerHasLoadedTheListOrIsDown) {
         EXPECT_TRUE(notice.degrades);
         EXPECT_EQ(notice.outlook, coordinator::Notice::Outlook::none) << "Helm would wait or fail";
     }
+}
+
+TEST(RevocationProofs, ABrokerWithTheListCountsOnlyAfterItHasAppliedTheMetadata) {
+    const std::vector<RevocationProof> brokers{
+        {.node = "cut-off", .answers = true, .held = "new", .may_serve = true},
+        {.node = "starting", .answers = true, .held = "new"}};
+    MetadataProgress metadata;
+    const auto left_after = [&](std::int64_t offset, bool has_next = true) {
+        metadata.note("cut-off", offset, has_next);
+        return find_unenforced(brokers, "new", metadata).size();
+    };
+    EXPECT_EQ(left_after(5, false), 1U) << "the quorum has not said where the change is";
+    metadata.mark = 100;
+    EXPECT_EQ(left_after(99), 1U);
+    EXPECT_EQ(left_after(120), 1U) << "it may still be applying this image";
+    EXPECT_EQ(left_after(120), 1U);
+    EXPECT_EQ(left_after(121), 0U);
+    metadata = {.mark = 100};
+    EXPECT_EQ(left_after(100, false), 0U);
 }
 
 }  // namespace
