@@ -1,34 +1,26 @@
 package ballast;
 
 import java.util.Arrays;
-import java.util.concurrent.TimeUnit;
 
 /** One user's entry in the list; common/cluster/revocations.hpp explains its numbers. */
 final class Revocation {
-    private static final long WATCH_NANOS = TimeUnit.MINUTES.toNanos(5);
-
     final long number;
     volatile long certificatesUntilSeconds;
     /** SASL connections that began before this System.nanoTime() are closed. */
     volatile long closesBefore = System.nanoTime();
 
-    private final long watchedUntil;
     private final byte[][] salts = new byte[ScramCredentials.MECHANISMS.length][];
 
-    Revocation(long number, boolean isWatched) {
+    Revocation(long number) {
         this.number = number;
-        watchedUntil = closesBefore + (isWatched ? WATCH_NANOS : 0);
     }
 
     /**
      * The list can arrive before the change of the password does, and a client can log in again in
-     * between. So for a while, the loss of a password closes the user's connections once more.
-     * Returns whether that has just happened.
+     * between. A network fault can delay that change for any time, so each loss of a password closes
+     * the user's connections once more. Returns whether that has just happened.
      */
     boolean followPassword(String user) {
-        if (System.nanoTime() - watchedUntil >= 0) {
-            return false;
-        }
         boolean isReplaced = false;
         for (int i = 0; i < salts.length; i++) {
             final byte[] salt = ScramCredentials.salt(ScramCredentials.MECHANISMS[i], user);

@@ -63,8 +63,8 @@ final class RevocationList implements Runnable {
         }
         ScramCredentials.install();
         // This loads the class now, because a logout can empty the folder on tmpfs.
-        new Revocation(0, false);
-        follower.poll(false);
+        new Revocation(0);
+        follower.poll();
         final Thread thread = new Thread(follower, "ballast-revocations");
         thread.setDaemon(true);
         thread.start();
@@ -85,7 +85,7 @@ final class RevocationList implements Runnable {
         try {
             while (true) {
                 awaitChange(watcher);
-                poll(true);
+                poll();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -129,9 +129,9 @@ final class RevocationList implements Runnable {
         }
     }
 
-    private void poll(boolean hasConnections) {
+    private void poll() {
         try {
-            load(hasConnections);
+            load();
         } catch (IOException | NoSuchAlgorithmException | RuntimeException e) {
             // The proof still names the last list, so the agent writes the file again.
         }
@@ -149,7 +149,7 @@ final class RevocationList implements Runnable {
         }
     }
 
-    private void load(boolean hasConnections) throws IOException, NoSuchAlgorithmException {
+    private void load() throws IOException, NoSuchAlgorithmException {
         final BasicFileAttributes facts = Files.readAttributes(list, BasicFileAttributes.class);
         final Object file = Arrays.asList(facts.fileKey(), facts.lastModifiedTime());
         if (file.equals(seenFile)) {
@@ -170,7 +170,7 @@ final class RevocationList implements Runnable {
             final long number = Long.parseLong(fields[0]);
             Revocation entry = current.get(fields[3]);
             if (entry == null || entry.number != number) {
-                entry = new Revocation(number, hasConnections);
+                entry = new Revocation(number);
             }
             entry.certificatesUntilSeconds = Long.parseLong(fields[1]);
             entries.put(fields[3], entry);
