@@ -251,7 +251,11 @@ Result<std::string> UserAccounts::remove(const std::string& name, const RemovalS
     }
     // A step that fails does not keep the others from ending the user's access.
     auto done = steps.revoke();
-    const auto note = [&](Result<void> next) { done = done ? std::move(next) : std::move(done); };
+    const auto note = [&](Result<void> next) {
+        if (done) {
+            done = std::move(next);
+        }
+    };
     // Both, since the broker that answered may not have seen the latest change.
     for (const auto mechanism : {ScramMechanism::sha_512, ScramMechanism::sha_256}) {
         note(issuer_.delete_password(name, mechanism));

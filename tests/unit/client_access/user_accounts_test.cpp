@@ -276,6 +276,7 @@ TEST_F(UserAccountChanges, ThePasswordAndTheRightsGoEvenIfTheRevocationCannotBeS
                     }});
     ASSERT_FALSE(removed);
     EXPECT_THAT(removed.error().message, testing::HasSubstr("`ballast user delete ann` again"));
+    EXPECT_THAT(removed.error().message, testing::StartsWith("the disk is full; "));
     EXPECT_TRUE(world_.passwords["ann"].empty());
     EXPECT_FALSE(has_rights);
     EXPECT_TRUE(accounts_.files("ann").folder);
