@@ -120,6 +120,7 @@ Result<guard::Effects> make_changes(KafkaAdmin& kafka, Overrides overrides, Chan
         TRY_VOID(valid);
     }
     TRY_VOID(is_preview ? for_each_change(changes, note) : send_batches(kafka, overrides, batches));
+    TRY_VOID(is_preview ? Result<void>() : overrides.check_revocations_last());
     std::ranges::move(overrides.warnings(), std::back_inserter(effects));
     return effects;
 }

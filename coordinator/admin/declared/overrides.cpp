@@ -100,6 +100,7 @@ void Overrides::note_change(const guard::AclChange& change) {
                    {.value = kAbsent,
                     .description = fmt::format("the ACL \"{}\" is removed", describe_acl(acl))});
         has_revocations_ = true;
+        may_be_undone_ = may_be_undone_ || !state_ || declared_.contains(acl_path(acl));
         if (state_) {
             state_->record.add_removed(acl);
         }
@@ -132,6 +133,14 @@ void Overrides::note_change(const guard::QuotaChange& change) {
     }
 }
 
+// It may have one if the declarations cannot be read.
+bool Overrides::has_password_file(const std::string& user) const {
+    return !state_ || (state_->declared &&
+                       std::ranges::any_of(state_->declared->users, [&](const auto& declared) {
+                           return declared.name == user && !declared.password_file.empty();
+                       }));
+}
+
 void Overrides::note_change(const guard::UserChange& change,
                             const std::vector<std::string>& fingerprints) {
     using enum guard::UserChange::Kind;
@@ -145,6 +154,7 @@ void Overrides::note_change(const guard::UserChange& change,
                                                      removes ? "is deleted" : "exists")});
     }
     has_revocations_ = has_revocations_ || change.kind != issue;
+    may_be_undone_ = may_be_undone_ || (change.kind == replace && has_password_file(change.user));
     if (!state_) {
         return;
     }
@@ -255,6 +265,20 @@ guard::Effects Overrides::warnings() const {
                  "coordinator will set it back, so change the declaration too{}",
                  failure_,
                  has_revocations_ ? ". An old file or export can also undo this revocation" : "")}};
+}
+
+Result<void> Overrides::check_revocations_last() const {
+    if (failure_.empty() || !may_be_undone_) {
+        return {};
+    }
+    return std::unexpected(Error{
+        .kind = ErrorKind::refused,
+        .message = fmt::format("Kafka has the change, but it cannot be recorded ({}), so a "
+                               "declaration may give the access back; change the declaration, or "
+                               "correct the cause and repeat the command",
+                               failure_),
+        .code = "REVOCATION_NOT_ENFORCED",
+        .is_partial = true});
 }
 
 std::string record_reassignments(Overrides overrides, const std::map<std::string, int>& factors,

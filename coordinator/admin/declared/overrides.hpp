@@ -40,6 +40,8 @@ class Overrides {
 
     // Says what becomes an override.
     guard::Effects warnings() const;
+    // Errors: refused, if the declarations may undo a revocation because it is not recorded.
+    Result<void> check_revocations_last() const;
 
   private:
     std::unique_ptr<DeclarationStore> store_;
@@ -50,9 +52,11 @@ class Overrides {
     bool has_declarations_ = false;
     bool has_notes_ = false;
     bool has_revocations_ = false;
+    bool may_be_undone_ = false;  // A revocation needs the record to last.
     guard::Effects warnings_;
 
     void note_value(const std::string& name, Override entry);
+    bool has_password_file(const std::string& user) const;
     void end_consents(const std::string& name);
 };
 

@@ -67,6 +67,9 @@ Result<api::UserChange> change_user(const AdminCluster& cluster, const AdminRequ
         return {};
     }));
     add_effects(answer.warnings.edit(), answer.effects, overrides.warnings());
+    if (const auto lasts = overrides.check_revocations_last(); !lasts && change.revokes) {
+        answer.not_enforced.edit().push_back(lasts.error().message);
+    }
     if (command.has_files) {
         TRY(const auto files, read_credential_files(users_folder(cluster.folder) / change.user));
         TRY(answer.files, api::read<api::UserCredentialFiles>(credential_files_json(files)));
@@ -161,7 +164,8 @@ Result<AdminAnswer> serve_user_rotate(const AdminCluster& cluster, const AdminRe
     TRY(auto answer,
         change_user(cluster, request, user_overrides(cluster, UserChangeKind::replace), command));
     if (revokes) {
-        answer.not_enforced = removal.await_enforcement();
+        std::ranges::move(removal.await_enforcement(),
+                          std::back_inserter(answer.not_enforced.edit()));
         if (accepts_foreign_certificates(document)) {
             answer.warnings.edit().push_back(fmt::format(
                 "brokers refuse every certificate of {} that is valid from now or earlier, so get "

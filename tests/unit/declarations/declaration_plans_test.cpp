@@ -232,6 +232,16 @@ TEST_F(DeclaredObjects, AnEmergencyChangeDoesNotDependOnTheRecord) {
     EXPECT_THAT(*kafka_.acls, SizeIs(1));
 }
 
+TEST_F(DeclaredObjects, ARevocationThatCannotBeRecordedIsMadeButFails) {
+    kafka_.acls = std::set{sim::read_acl("u", "x")};
+    const auto done = make_changes(kafka_, Overrides(fail(ErrorKind::io, "the disk is full")),
+                                   {.acls = {{.removed = {sim::read_acl("u", "x")}}}},
+                                   guard::Consent::to_everything(), false);
+    ASSERT_FALSE(done);
+    EXPECT_EQ(done.error().code, "REVOCATION_NOT_ENFORCED");
+    EXPECT_THAT(*kafka_.acls, IsEmpty());
+}
+
 TEST_F(DeclaredObjects, ARotatedPasswordDoesNotReturnWithItsFile) {
     const auto* const text = "users: [{name: u, passwordFile: /p}]";
     kafka_.password_files["u"] = "leaked";
