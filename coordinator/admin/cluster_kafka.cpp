@@ -8,6 +8,7 @@
 #include "coordinator/admin/users/user_directory.hpp"
 #include "coordinator/guard/requests.hpp"
 #include "coordinator/inventory/read_inventory.hpp"
+#include "coordinator/state/revocation_file.hpp"
 
 namespace ballast {
 namespace {
@@ -88,6 +89,7 @@ boost::asio::awaitable<Result<KafkaState>> read_scope(kafka::Exchange& exchange,
 Result<KafkaState> ClusterKafka::read(const ReadScope& scope) {
     TRY(document_, cluster_.document());
     all_logins_.reset();
+    revoked_.reset();
     const auto ask = [&](kafka::Exchange& exchange, kafka::CallLimit limit) {
         return read_scope(exchange, scope, limit);
     };
@@ -116,7 +118,10 @@ Result<TopicDescription> ClusterKafka::describe(const std::string& topic) {
 
 Result<UserState> ClusterKafka::read_user(const document::DeclaredUser& user,
                                           const std::set<std::string>& logins) {
-    TRY(auto found, read_declared_user(cluster_, document_, user, logins));
+    if (!revoked_) {
+        revoked_ = read_revocations(cluster_.folder);
+    }
+    TRY(auto found, read_declared_user(cluster_, document_, user, logins, *revoked_));
     if (!found.needs_password) {
         return found;
     }
@@ -131,7 +136,7 @@ Result<UserState> ClusterKafka::read_user(const document::DeclaredUser& user,
             }
         }
     }
-    return read_declared_user(cluster_, document_, user, *all_logins_);
+    return read_declared_user(cluster_, document_, user, *all_logins_, *revoked_);
 }
 
 Result<std::map<std::string, coordinator::GroupSettings>> ClusterKafka::read_groups(

@@ -1,6 +1,7 @@
 // The KafkaAdmin of a real cluster.
 #pragma once
 
+#include "common/cluster/revocations.hpp"
 #include "coordinator/admin/admin_cluster.hpp"
 #include "coordinator/admin/kafka_admin.hpp"
 
@@ -36,6 +37,7 @@ class ClusterKafka final : public KafkaAdmin {
     TopicClient topics_;
     document::Document document_;                      // read() loads it for the calls about users.
     std::optional<std::set<std::string>> all_logins_;  // on any broker, since read()
+    std::optional<Revocations> revoked_;               // since read()
     std::vector<std::string> expected_;
     std::map<std::string, TopicDescription> described_;
 

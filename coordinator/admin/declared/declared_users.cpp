@@ -104,8 +104,8 @@ Result<void> remove_declared_user(const AdminCluster& cluster, const document::D
 
 // A restore can bring back the files of a deleted user, whose password must not return with it.
 bool may_have_revoked_password(const ClusterFolder& folder, const std::string& user,
-                               const UserState& found) {
-    return found.needs_password && !found.is_in_kafka && read_revocations(folder).contains(user) &&
+                               const UserState& found, ClusterIssuer& issuer) {
+    return found.needs_password && !found.is_in_kafka && issuer.revocations().contains(user) &&
            !read_file(users_folder(folder) / user / kUserPendingPassword);
 }
 
@@ -137,7 +137,7 @@ Result<Issuance> plan_issuance(const AdminCluster& cluster, const document::Docu
         required.mechanisms.clear();
     }
     TRY(auto given, read_given_password(user));
-    if (given.empty() && may_have_revoked_password(cluster.folder, user.name, found)) {
+    if (given.empty() && may_have_revoked_password(cluster.folder, user.name, found, issuer)) {
         given = random_hex(kGeneratedPasswordBytes);
     }
     if (found.needs_certificate) {
@@ -156,6 +156,7 @@ Outcomes issue_declared_users(const AdminCluster& cluster, const document::Docum
         !ready) {
         return Outcomes(users.size(), ready);
     }
+    issuer.keep_revocations();
     std::vector<Issuance> planned;
     auto outcomes = to_vector(users, [&](const DeclaredUserChange& one) -> Result<void> {
         TRY(auto issuance, plan_issuance(cluster, document, issuer, one));
@@ -173,7 +174,8 @@ Outcomes issue_declared_users(const AdminCluster& cluster, const document::Docum
 Result<UserState> read_declared_user(const AdminCluster& cluster,
                                      const document::Document& document,
                                      const document::DeclaredUser& user,
-                                     const std::set<std::string>& logins) {
+                                     const std::set<std::string>& logins,
+                                     const Revocations& revoked) {
     using enum kafka::ScramMechanism;
     if (user.authentication == document::kExternalUser) {
         return UserState{};
@@ -199,8 +201,7 @@ Result<UserState> read_declared_user(const AdminCluster& cluster,
     TRY(const auto given, read_given_password(user));
     found.needs_certificate = required.certificate && needs_new_certificate(cluster.folder, files);
     // A restore has brought these files back, so the user may have been deleted since.
-    if (required.certificate &&
-        has_revoked_certificate(cluster.folder, read_revocations(cluster.folder), user.name)) {
+    if (required.certificate && has_revoked_certificate(cluster.folder, revoked, user.name)) {
         found.needs_certificate = true;
         found.exists = found.is_in_kafka;
     }

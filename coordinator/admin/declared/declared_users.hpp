@@ -1,6 +1,7 @@
 // The credentials of declared users. All calls block.
 #pragma once
 
+#include "common/cluster/revocations.hpp"
 #include "coordinator/admin/admin_cluster.hpp"
 #include "coordinator/admin/kafka_admin.hpp"
 
@@ -10,7 +11,8 @@ namespace ballast {
 Result<UserState> read_declared_user(const AdminCluster& cluster,
                                      const document::Document& document,
                                      const document::DeclaredUser& user,
-                                     const std::set<std::string>& logins);
+                                     const std::set<std::string>& logins,
+                                     const Revocations& revoked);
 Outcomes validate_declared_users(const AdminCluster& cluster, const document::Document& document,
                                  const std::vector<DeclaredUserChange>& users);
 Outcomes change_declared_users(const AdminCluster& cluster, const document::Document& document,

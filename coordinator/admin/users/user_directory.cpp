@@ -157,14 +157,26 @@ Result<void> ClusterIssuer::delete_password(const std::string& user,
     return {};
 }
 
+void ClusterIssuer::keep_revocations() {
+    revocations();
+    keeps_revocations_ = true;
+}
+
+const Revocations& ClusterIssuer::revocations() {
+    if (!keeps_revocations_) {
+        revocations_ = read_revocations(cluster_.folder);
+    }
+    return revocations_;
+}
+
 Result<tls::Credentials> ClusterIssuer::issue_certificate(const std::string& user) {
     TRY(const auto authority, load_authority(cluster_.folder));
-    const auto revoked_until = certificates_revoked_until(read_revocations(cluster_.folder), user);
+    const auto revoked_until = certificates_revoked_until(revocations(), user);
     return authority.issue({.name = user, .role = tls::Role::none, .begins_after = revoked_until});
 }
 
 bool ClusterIssuer::is_certificate_revoked(const std::string& user) {
-    return has_revoked_certificate(cluster_.folder, read_revocations(cluster_.folder), user);
+    return has_revoked_certificate(cluster_.folder, revocations(), user);
 }
 
 Result<void> ClusterIssuer::send_removal(const std::string& user, kafka::ScramMechanism mechanism,

@@ -7,6 +7,7 @@
 #include <map>
 #include <string>
 
+#include "common/cluster/revocations.hpp"
 #include "coordinator/admin/admin_cluster.hpp"
 #include "coordinator/credentials/user_accounts.hpp"
 #include "coordinator/guard/guard.hpp"
@@ -38,6 +39,9 @@ class ClusterIssuer : public CredentialIssuer {
 
     // Answers the next call of mechanisms() for each of these users with one request.
     Result<void> look_up(const std::vector<std::string>& users);
+    // From now on, the list is not read again. The caller holds lock_state(), and revokes nothing.
+    void keep_revocations();
+    const Revocations& revocations();
     Result<std::vector<kafka::ScramMechanism>> mechanisms(const std::string& user) override;
     Outcomes set_passwords(kafka::ScramMechanism mechanism,
                            std::vector<kafka::ScramPassword> passwords) override;
@@ -52,6 +56,8 @@ class ClusterIssuer : public CredentialIssuer {
     const AdminCluster& cluster_;
     std::vector<guard::Approved<guard::UserChange>> approvals_;
     std::map<std::string, std::vector<kafka::ScramMechanism>> looked_up_;
+    Revocations revocations_;
+    bool keeps_revocations_ = false;
 
     Result<void> send_removal(const std::string& user, kafka::ScramMechanism mechanism,
                               std::string_view password);
