@@ -17,6 +17,7 @@ struct UserState {
     std::string file_fingerprint = {};
     // It is that of the password that the file would replace, or that a deletion would discard.
     std::string stored_fingerprint = {};
+    bool has_lost_password = false;  // Kafka has confirmed the stored one, and now has none.
 };
 
 struct DeclaredUserChange {

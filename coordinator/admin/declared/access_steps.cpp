@@ -161,6 +161,14 @@ class AccessPlanner {
         if (!creates) {
             granted_.insert(path);
         }
+        // Somebody may have deleted it after a leak. Only upkeep/lost_users can prove a mere loss.
+        if (found.has_lost_password && !found.differs_from_file && revoked.empty()) {
+            report_.drift.push_back(fmt::format(
+                "user {0} cannot log in, because its password was deleted in Kafka; run `ballast "
+                "user rotate {0}`, or put a new password into its passwordFile",
+                user.name));
+            found.needs_password = false;
+        }
         const bool sets_password = found.needs_password || found.differs_from_file;
         if (!sets_password && !found.needs_certificate) {
             return;

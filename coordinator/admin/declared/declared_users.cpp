@@ -209,6 +209,8 @@ Result<UserState> read_declared_user(const AdminCluster& cluster,
         const bool is_stored = files.contains(kUserPassword);
         found.needs_password = !is_stored || files.contains(kUserPendingPassword) ||
                                !std::ranges::all_of(required.mechanisms, is_in_kafka);
+        found.has_lost_password =
+            is_stored && !found.is_in_kafka && !files.contains(kUserPendingPassword);
         if (!given.empty()) {
             found.differs_from_file = !is_stored || files.at(kUserPassword) != given + "\n";
             found.file_fingerprint = password_fingerprint(user.name, given);
