@@ -76,7 +76,8 @@ Result<void> add_revocation(Revocations& list, std::string_view name, WallTime n
     TRY_VOID(check_revoked_name(name));
     if (list.size() >= kMostRevocations && !list.contains(name)) {
         return fail(ErrorKind::refused,
-                    fmt::format("the list of revoked users is full ({} names)", kMostRevocations));
+                    fmt::format("the list of revoked users is full ({} names)", kMostRevocations),
+                    kRevocationsFull);
     }
     auto& entry = list[std::string(name)];
     const std::int64_t millis =

@@ -37,6 +37,7 @@ using Revocations = std::map<std::string, Revocation, std::less<>>;
 // The expiry of an entry for certificates whose lifetime is not known.
 inline constexpr std::chrono::sys_seconds kRevokedForGood{std::chrono::days{100'000}};
 inline constexpr std::size_t kMostRevocations = 5000;
+inline constexpr const char* kRevocationsFull = "REVOCATIONS_FULL";  // an error's code
 // The limit of the text leaves room for merging full lists.
 inline constexpr std::size_t kLargestRevocations = 4 << 20;
 

@@ -7,6 +7,7 @@
 
 #include <utility>
 
+#include "common/base/bytes.hpp"
 #include "common/kafka/codec.hpp"
 #include "common/kafka/outcomes.hpp"
 
@@ -126,12 +127,27 @@ std::string encode_set_scram_user(const std::string& name, ScramMechanism mechan
     return encode_set_scram_users(mechanism, {&one, 1});
 }
 
-std::string encode_delete_scram_user(const std::string& name, ScramMechanism mechanism) {
+std::string encode_lock_scram_users(ScramMechanism mechanism, std::span<const std::string> names) {
+    const auto digest_bytes = static_cast<std::size_t>(EVP_MD_get_size(digest_of(mechanism)));
     Writer body;
-    body.compact_array(1);
-    body.compact_string(name);
-    body.int8(std::to_underlying(mechanism));
-    body.no_tags();
+    body.compact_array(0);  // deletions
+    write_structs(body, names, [&](const std::string& name) {
+        body.compact_string(name);
+        body.int8(std::to_underlying(mechanism));
+        body.int32(kIterations);
+        body.compact_bytes(random_hex(digest_bytes / 2));  // the salt
+        body.compact_bytes(random_hex(digest_bytes / 2));  // in place of the slow hash
+    });
+    return finish_request(body);
+}
+
+std::string encode_delete_scram_users(ScramMechanism mechanism,
+                                      std::span<const std::string> names) {
+    Writer body;
+    write_structs(body, names, [&](const std::string& name) {
+        body.compact_string(name);
+        body.int8(std::to_underlying(mechanism));
+    });
     body.compact_array(0);
     return finish_request(body);
 }

@@ -46,7 +46,9 @@ struct ScramPassword {
 // Kafka refuses a user that a request names twice, even for two mechanisms.
 std::string encode_set_scram_users(ScramMechanism mechanism,
                                    std::span<const ScramPassword> passwords);
-std::string encode_delete_scram_user(const std::string& name, ScramMechanism mechanism);
+// Gives each user a credential for which nobody has the password.
+std::string encode_lock_scram_users(ScramMechanism mechanism, std::span<const std::string> names);
+std::string encode_delete_scram_users(ScramMechanism mechanism, std::span<const std::string> names);
 // Only the controller does it. Errors: invalid; refused, with Kafka's words.
 Result<void> decode_alter_scram_users(std::string_view body);
 // The same for each user. Errors: invalid.

@@ -64,8 +64,10 @@ BatchEntry entry_of(const Approved<guard::QuotaChange>& quota) {
 BatchEntry entry_of(const DeclaredUserChange& user) {
     constexpr std::size_t kUsersAtOnce = 100;
     const bool removes = user.change->kind == guard::UserChange::Kind::remove;
-    return {"user", user.change->user,
-            removes ? kMostBatchRecords : kMostBatchRecords / kUsersAtOnce};
+    return {.kind = "user",
+            .name = user.change->user,
+            .records = kMostBatchRecords / kUsersAtOnce,
+            .is_deletion = removes};
 }
 
 BatchEntry entry_of(const Approved<guard::TopicDeletion>& topic) {

@@ -5,6 +5,7 @@
 #include "common/kafka/broker_questions.hpp"
 #include "coordinator/admin/declared/declared_users.hpp"
 #include "coordinator/admin/topics/internal_topics.hpp"
+#include "coordinator/admin/users/enforcement.hpp"
 #include "coordinator/admin/users/user_directory.hpp"
 #include "coordinator/guard/requests.hpp"
 #include "coordinator/inventory/read_inventory.hpp"
@@ -137,6 +138,18 @@ Result<UserState> ClusterKafka::read_user(const document::DeclaredUser& user,
         }
     }
     return read_declared_user(cluster_, document_, user, *all_logins_, *revoked_);
+}
+
+std::vector<Error> ClusterKafka::await_revocations(const std::vector<std::string>& users) {
+    constexpr std::chrono::seconds kProofTakes{3};  // The next pass asks again.
+    const auto list = read_revocations(cluster_.folder);
+    if (std::ranges::none_of(users, [&](const auto& user) { return list.contains(user); })) {
+        return {};
+    }
+    return to_vector(enforce_revocations(cluster_, kProofTakes), [](const Unenforced& broker) {
+        return Error{broker.may_pass ? ErrorKind::timed_out : ErrorKind::refused,
+                     unenforced_sentences({broker}).front(), "REVOCATION_NOT_ENFORCED"};
+    });
 }
 
 Result<std::map<std::string, coordinator::GroupSettings>> ClusterKafka::read_groups(

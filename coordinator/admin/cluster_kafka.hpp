@@ -21,6 +21,7 @@ class ClusterKafka final : public KafkaAdmin {
     void will_describe(std::vector<std::string> topics) override { expected_ = std::move(topics); }
     Result<UserState> read_user(const document::DeclaredUser& user,
                                 const std::set<std::string>& logins) override;
+    std::vector<Error> await_revocations(const std::vector<std::string>& users) override;
     Result<std::map<std::string, coordinator::GroupSettings>> read_groups(
         const std::vector<std::string>& names) override;
     guard::AclContext acl_context() override;

@@ -36,6 +36,11 @@ class KafkaAdmin {
     // `logins` are those of the inventory.
     virtual Result<UserState> read_user(const document::DeclaredUser& user,
                                         const std::set<std::string>& logins) = 0;
+    // Waits briefly for the brokers to refuse these deleted users. Returns one error for each way
+    // in which their credentials may still work; it is `refused` if waiting cannot help.
+    virtual std::vector<Error> await_revocations(const std::vector<std::string>& /*users*/) {
+        return {};
+    }
     // A group need not exist to have settings.
     virtual Result<std::map<std::string, coordinator::GroupSettings>> read_groups(
         const std::vector<std::string>& groups) = 0;

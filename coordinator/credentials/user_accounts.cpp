@@ -245,10 +245,18 @@ Result<Issuance> UserAccounts::plan_completion(const std::string& name, std::str
 
 Result<std::string> UserAccounts::remove(const std::string& name, const RemovalSteps& steps) {
     TRY(const auto in_kafka, issuer_.mechanisms(name));
-    const bool has_folder = files(name).folder;
-    if (in_kafka.empty() && !has_folder && !steps.exists_elsewhere) {
+    if (in_kafka.empty() && !files(name).folder && !steps.exists_elsewhere) {
         return fail(ErrorKind::not_found, fmt::format("there is no user {}", name));
     }
+    if (auto done = remove_all({name}, steps); !done) {
+        return std::unexpected(left_unfinished(
+            std::move(done).error(), steps.keeps_rights ? "delete --keep-acls" : "delete", name));
+    }
+    return fmt::format("user {} is deleted\n", name);
+}
+
+Result<void> UserAccounts::remove_all(const std::vector<std::string>& names,
+                                      const RemovalSteps& steps) {
     // A step that fails does not keep the others from ending the user's access.
     auto done = steps.revoke();
     const auto note = [&](Result<void> next) {
@@ -258,28 +266,34 @@ Result<std::string> UserAccounts::remove(const std::string& name, const RemovalS
     };
     // Both, since the broker that answered may not have seen the latest change.
     for (const auto mechanism : {ScramMechanism::sha_512, ScramMechanism::sha_256}) {
-        note(issuer_.delete_password(name, mechanism));
+        note(issuer_.delete_passwords(names, mechanism));
     }
     note(steps.remove_rights());
     // The files go last, because they tell the next attempt that there is such a user.
-    if (done && has_folder) {
-        done = remove_files(name);
+    if (done) {
+        done = remove_files(names);
     }
     if (!done) {
         done.error().is_partial = true;
-        return std::unexpected(left_unfinished(std::move(done).error(), "delete", name));
     }
-    return fmt::format("user {} is deleted\n", name);
+    return done;
 }
 
-Result<void> UserAccounts::remove_files(const std::string& name) {
-    const auto folder = users_ / name;
-    TRY(const auto before, read_credential_files(folder));
-    std::error_code error;
-    if (std::filesystem::remove_all(folder, error); error) {
-        return std::unexpected(system_error("cannot remove " + folder.string(), error.value()));
+Result<void> UserAccounts::remove_files(const std::vector<std::string>& names) {
+    std::map<std::string, CredentialFiles> before;
+    for (const auto& name : names) {
+        if (files(name).folder) {
+            TRY(before[name], read_credential_files(users_ / name));
+        }
     }
-    return save_or_restore({{name, before}});
+    for (const auto& name : before | std::views::keys) {
+        std::error_code error;
+        if (std::filesystem::remove_all(users_ / name, error); error) {
+            return std::unexpected(
+                system_error("cannot remove " + (users_ / name).string(), error.value()));
+        }
+    }
+    return before.empty() ? Result<void>() : save_or_restore(before);
 }
 
 // The old password must not stay valid with any mechanism that Kafka has.

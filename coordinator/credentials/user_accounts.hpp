@@ -53,8 +53,8 @@ class CredentialIssuer {
     // It chooses the salts.
     virtual Outcomes set_passwords(kafka::ScramMechanism mechanism,
                                    std::vector<kafka::ScramPassword> passwords) = 0;
-    virtual Result<void> delete_password(const std::string& user,
-                                         kafka::ScramMechanism mechanism) = 0;
+    virtual Result<void> delete_passwords(const std::vector<std::string>& users,
+                                          kafka::ScramMechanism mechanism) = 0;
     virtual Result<tls::Credentials> issue_certificate(const std::string& user) = 0;
     // Whether brokers refuse the certificate that is stored for the user.
     virtual bool is_certificate_revoked(const std::string& user) = 0;
@@ -91,6 +91,7 @@ struct RemovalSteps {
     bool exists_elsewhere = false;  // The user has rights, or may have another CA's certificate.
     UserStep revoke = [] { return Result<void>(); };
     UserStep remove_rights = [] { return Result<void>(); };
+    bool keeps_rights = false;  // The advice after a failure repeats this.
 };
 
 // What one user is about to get.
@@ -114,6 +115,8 @@ class UserAccounts {
     // `revoke` ends the earlier credentials. Without it, the text says what stays valid.
     Result<std::string> rotate(const std::string& name, const UserStep& revoke = {});
     Result<std::string> remove(const std::string& name, const RemovalSteps& steps = {});
+    // The same for users that need not exist, with one call of each step and one save.
+    Result<void> remove_all(const std::vector<std::string>& names, const RemovalSteps& steps);
     // Plans what is required. Kafka gets `password`, or else the one that is stored; only a user
     // that Kafka does not know gets a generated one.
     Result<Issuance> plan_completion(const std::string& name, std::string password);
@@ -136,7 +139,7 @@ class UserAccounts {
                           bool with_certificate) const;
     Result<void> prepare(Issuance& issuance);
     Result<void> save_or_restore(const std::map<std::string, CredentialFiles>& before);
-    Result<void> remove_files(const std::string& name);
+    Result<void> remove_files(const std::vector<std::string>& names);
     Result<void> write_certificate(const std::string& name);
     Result<std::string> pending_password(const std::string& name, const std::string& given);
 };

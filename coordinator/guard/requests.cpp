@@ -148,9 +148,22 @@ std::string request_for(std::span<const Approved<QuotaChange>> changes) {
 
 std::string request_for(const Approved<UserChange>& change, kafka::ScramMechanism mechanism,
                         std::string_view password, std::string_view salt) {
-    return change->kind == UserChange::Kind::remove && password.empty()
-               ? kafka::encode_delete_scram_user(change->user, mechanism)
-               : kafka::encode_set_scram_user(change->user, mechanism, password, salt);
+    return kafka::encode_set_scram_user(change->user, mechanism, password, salt);
+}
+
+Result<std::array<std::string, 2>> removal_requests(std::span<const Approved<UserChange>> changes,
+                                                    kafka::ScramMechanism mechanism,
+                                                    std::span<const std::string> users) {
+    for (const auto& user : users) {
+        if (std::ranges::none_of(changes, [&](const auto& change) {
+                return change->user == user && change->kind == UserChange::Kind::remove;
+            })) {
+            return fail(ErrorKind::internal, "this change of user " + user + " has no approval",
+                        "NOT_APPROVED");
+        }
+    }
+    return std::array{kafka::encode_lock_scram_users(mechanism, users),
+                      kafka::encode_delete_scram_users(mechanism, users)};
 }
 
 Result<std::string> request_for(std::span<const Approved<UserChange>> changes,

@@ -2,6 +2,7 @@
 // that ask Kafka only to validate.
 #pragma once
 
+#include <array>
 #include <chrono>
 #include <span>
 #include <string>
@@ -41,7 +42,11 @@ std::string request_for(const Approved<Truncation>& change,
 std::string request_for(const Approved<BrokerChange>& change);
 AclRequests request_for(const Approved<AclChange>& change);
 std::string request_for(std::span<const Approved<QuotaChange>> changes);
-// A removal with a password sets that password, which is its first step.
+// The first request replaces the passwords with unknown ones, and the second deletes those.
+// Errors: internal, unless each user has an approved removal.
+Result<std::array<std::string, 2>> removal_requests(std::span<const Approved<UserChange>> changes,
+                                                    kafka::ScramMechanism mechanism,
+                                                    std::span<const std::string> users);
 std::string request_for(const Approved<UserChange>& change, kafka::ScramMechanism mechanism,
                         std::string_view password, std::string_view salt);
 // Errors: internal, unless each user has an approval that sets a password.

@@ -13,11 +13,21 @@ namespace ballast::guard {
 UserRights rights_to_remove(const std::string& user, const coordinator::Inventory& present,
                             const document::Document& document,
                             const coordinator::Inventory& kept) {
+    return rights_to_remove_all({user}, present, document, kept);
+}
+
+UserRights rights_to_remove_all(const std::vector<std::string>& users,
+                                const coordinator::Inventory& present,
+                                const document::Document& document,
+                                const coordinator::Inventory& kept) {
     UserRights rights;
     auto& change = rights.acls;
     change.context.document = document;
     change.source = AclSource::command;
-    const auto principals = principals_of_user(document, user);
+    std::set<std::string> principals;
+    for (const auto& user : users) {
+        principals.merge(principals_of_user(document, user));
+    }
     AclIndex remaining;
     for (const auto& acl : present.acls.value_or(std::set<kafka::Acl>())) {
         change.present.push_back(acl);

@@ -28,4 +28,10 @@ UserRights rights_to_remove(const std::string& user, const coordinator::Inventor
                             const document::Document& document,
                             const coordinator::Inventory& kept = {});
 
+// The same for users that go together.
+UserRights rights_to_remove_all(const std::vector<std::string>& users,
+                                const coordinator::Inventory& present,
+                                const document::Document& document,
+                                const coordinator::Inventory& kept = {});
+
 }  // namespace ballast::guard

@@ -130,7 +130,7 @@ class ClusterScram final : public ScramAccess {
         guard::Consent consent;
         add_own_consent(consent, effects_of(change));
         TRY(const auto approved, guard::approve(change, consent));
-        return ClusterIssuer(cluster_, {approved}).delete_password(key.first, key.second);
+        return ClusterIssuer(cluster_, {approved}).delete_passwords({key.first}, key.second);
     }
 
   private:

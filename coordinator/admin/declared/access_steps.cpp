@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "common/base/collect.hpp"
+#include "common/document/principals.hpp"
 #include "coordinator/admin/declared/access_consent.hpp"
 #include "coordinator/admin/declared/access_plan.hpp"
 #include "coordinator/admin/declared/declared_values.hpp"
@@ -65,15 +67,23 @@ class AccessPlanner {
     std::set<std::string> granted_;  // These rights are declared, and Kafka has them.
     std::set<kafka::Acl> was_applied_;
     std::set<std::string> leaving_;  // This pass deletes these users.
+    std::optional<document::Document> document_;
 
-    // Nothing in Kafka shows that another CA has given the user a certificate.
+    // An external user can have access without any credential in Kafka: by another CA's
+    // certificate, a ticket or a token, and with ACLs that were never declared.
     bool awaits_revocation(const DeclaredUser& user) {
         if (user.authentication != document::kExternalUser ||
             record_.deleted.contains("user " + user.name)) {
             return false;
         }
-        const auto document = kafka_.acl_context().document;
-        return document && may_have_foreign_certificate(*document, user.name);
+        if (!document_) {
+            document_ = kafka_.acl_context().document.value_or(document::Document{});
+        }
+        return may_have_foreign_certificate(*document_, user.name) ||
+               accepts_tickets_or_tokens(*document_) ||
+               !guard::rights_to_remove(user.name, present_, *document_,
+                                        {.acls = declared_acls(declared_).wanted})
+                    .acls.removed.empty();
     }
 
     // Returns false if the user is marked for deletion but stays.
@@ -314,19 +324,17 @@ class AccessPlanner {
         if (acls.context.users) {
             acls.context.users->insert("ballast-agent");
         }
-        coordinator::Inventory left{.acls = present_.acls};
-        const coordinator::Inventory kept{.acls = declared_acls(declared_).wanted};
-        const auto document = acls.context.document.value_or(document::Document{});
-        for (const auto& user : leaving_) {
-            const auto own = guard::rights_to_remove(user, left, document, kept).acls;
-            for (const auto& acl : own.removed) {
-                left.acls->erase(acl);
-                granted_.erase(acl_path(acl));
-                std::erase(acls.removed, acl);
-                acls.removed.push_back(acl);
-            }
-            std::ranges::copy(own.added, std::back_inserter(acls.added));
+        const auto own =
+            guard::rights_to_remove_all(to_vector(leaving_), {.acls = present_.acls},
+                                        acls.context.document.value_or(document::Document{}),
+                                        {.acls = declared_acls(declared_).wanted})
+                .acls;
+        for (const auto& acl : own.removed) {
+            granted_.erase(acl_path(acl));
+            std::erase(acls.removed, acl);
+            acls.removed.push_back(acl);
         }
+        std::ranges::copy(own.added, std::back_inserter(acls.added));
     }
 
     void plan_access(const std::set<std::string>& spared) {

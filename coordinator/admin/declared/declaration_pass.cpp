@@ -62,7 +62,9 @@ class DeclarationPass {
             report_.waiting.push_back(fmt::format("{} more changes {}", postponed_,
                                                   only_looks() ? "were not checked" : "are next"));
         }
-        return save();
+        TRY_VOID(save());
+        await_deleted_users();
+        return {};
     }
 
     // Declarations that no pass has seen yet must be judged before a file replaces them.
@@ -125,6 +127,21 @@ class DeclarationPass {
         return save();
     }
 
+    // A deletion is not done while a broker may still admit the user, whichever pass has made it.
+    void await_deleted_users() {
+        std::vector<std::string> users;
+        for (const auto& user : state_.declared->users) {
+            if (user.is_deleted) {
+                users.push_back(user.name);
+            }
+        }
+        if (!only_looks() && !users.empty()) {
+            for (const auto& error : kafka_.await_revocations(users)) {
+                report_.add_failure("deleted users", error);
+            }
+        }
+    }
+
     using StepNumbers = std::vector<std::size_t>;
 
     std::vector<ApprovedChange> changes_of(const StepNumbers& numbers) const {
@@ -132,10 +149,12 @@ class DeclarationPass {
     }
 
     // A step that spends a consent goes alone, so that one failure cannot cost many consents.
+    // Deletions of users go together, because the last of them must not keep its access for long.
     void take(ChangeBatch batch, std::size_t first) {
         StepNumbers together;
         for (auto number = first; number < first + batch.size(); ++number) {
-            if (only_looks() || steps_.all()[number].spends.empty()) {
+            if (only_looks() || steps_.all()[number].spends.empty() ||
+                std::holds_alternative<DeclaredUserChange>(steps_.changes()[number])) {
                 together.push_back(number);
             } else {
                 take_together(std::exchange(together, {}));
@@ -168,11 +187,14 @@ class DeclarationPass {
     }
 
     Outcomes send(const StepNumbers& numbers) {
-        const auto& spends = steps_.all()[numbers.front()].spends;
-        for (const auto& mark : spends) {
-            record_.consents.erase(mark);
+        bool spends = false;
+        for (const auto number : numbers) {
+            for (const auto& mark : steps_.all()[number].spends) {
+                record_.consents.erase(mark);
+                spends = true;
+            }
         }
-        const auto saved = spends.empty() ? Result<void>() : save();
+        const auto saved = spends ? save() : Result<void>();
         return saved ? kafka_.send_batch(changes_of(numbers)) : Outcomes(numbers.size(), saved);
     }
 

@@ -12,7 +12,6 @@
 #include "common/document/checks.hpp"
 #include "common/document/listeners.hpp"
 #include "coordinator/admin/declared/declared_values.hpp"
-#include "coordinator/admin/users/enforcement.hpp"
 #include "coordinator/admin/users/revoked_users.hpp"
 #include "coordinator/admin/users/user_directory.hpp"
 #include "coordinator/admin/users/user_removal.hpp"
@@ -74,32 +73,27 @@ coordinator::Inventory still_declared(const document::Declarations& declared) {
     return kept;
 }
 
-// An external user keeps its password, which is not Ballast's.
-Result<void> remove_declared_user(const AdminCluster& cluster, const document::Document& document,
-                                  const guard::Approved<guard::UserChange>& change,
-                                  bool is_external) {
-    TRY(const auto declared, read_declarations(cluster.folder));
-    UserRemoval removal(cluster, document, change->user);
-    TRY_VOID(removal.read_rights(still_declared(declared)));
-    {
+// The pass waits for the brokers, once for all its batches.
+Outcomes remove_declared_users(const AdminCluster& cluster, const document::Document& document,
+                               const std::vector<DeclaredUserChange>& users) {
+    const auto names =
+        to_vector(users, [](const DeclaredUserChange& one) { return one.user.name; });
+    UserRemoval removal(cluster, document, names);
+    const auto done = [&]() -> Result<void> {
+        TRY(const auto declared, read_declarations(cluster.folder));
+        TRY_VOID(removal.read_rights(still_declared(declared)));
+        TRY_VOID(removal.read_logins());
         TRY(const auto lock, lock_state(cluster.folder));
-        auto steps = removal.steps();
-        steps.exists_elsewhere = true;
-        if (is_external) {
-            TRY_VOID(steps.revoke());
-            TRY_VOID(steps.remove_rights());
-        } else {
-            ClusterIssuer issuer(cluster, {change});
-            TRY_VOID(
-                UserAccounts(users_folder(cluster.folder), {}, issuer).remove(change->user, steps));
-        }
-    }
-    // A broker that cannot enforce it is a finding, which must not fail the file or Helm.
-    constexpr std::chrono::seconds kProofTakes{3};
-    enforce_revocations(cluster, kProofTakes);
-    return removal.refusals().empty()
-               ? Result<void>()
-               : fail(ErrorKind::refused, "it is deleted, but " + join(removal.refusals(), "; "));
+        ClusterIssuer issuer(cluster, to_vector(users, &DeclaredUserChange::change));
+        return UserAccounts(users_folder(cluster.folder), {}, issuer)
+            .remove_all(names, removal.steps());
+    }();
+    return to_vector(names, [&](const std::string& name) -> Result<void> {
+        TRY_VOID(done);
+        const auto left = removal.left_open(name);
+        return left.empty() ? Result<void>()
+                            : fail(ErrorKind::refused, "it is deleted, but " + join(left, "; "));
+    });
 }
 
 // A restore can bring back the files of a deleted user, whose password must not return with it.
@@ -177,10 +171,13 @@ Result<UserState> read_declared_user(const AdminCluster& cluster,
                                      const std::set<std::string>& logins,
                                      const Revocations& revoked) {
     using enum kafka::ScramMechanism;
-    if (user.authentication == document::kExternalUser) {
+    if (user.authentication == document::kExternalUser && !user.is_deleted) {
         return UserState{};
     }
-    TRY(const auto files, read_credential_files(users_folder(cluster.folder) / user.name));
+    CredentialFiles files;
+    if (is_plain_user_name(user.name)) {  // That of an external user need not be a file name.
+        TRY(files, read_credential_files(users_folder(cluster.folder) / user.name));
+    }
     const auto is_in_kafka = [&](kafka::ScramMechanism mechanism) {
         return logins.contains(
             fmt::format("{} SCRAM-SHA-{}", user.name, mechanism == sha_256 ? 256 : 512));
@@ -242,11 +239,9 @@ Outcomes validate_declared_users(const AdminCluster& cluster, const document::Do
 
 Outcomes change_declared_users(const AdminCluster& cluster, const document::Document& document,
                                const std::vector<DeclaredUserChange>& users) {
-    auto outcomes = to_vector(users, [&](const DeclaredUserChange& one) {
-        return is_removal(one)
-                   ? remove_declared_user(cluster, document, one.change,
-                                          one.user.authentication == document::kExternalUser)
-                   : Result<void>();
+    Outcomes outcomes(users.size());
+    continue_batch(users, outcomes, is_removal, [&](const auto& some) {
+        return remove_declared_users(cluster, document, some);
     });
     continue_batch(users, outcomes, gets_credentials,
                    [&](const auto& some) { return issue_declared_users(cluster, document, some); });

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "common/base/collect.hpp"
 #include "common/document/listeners.hpp"
 #include "common/document/principals.hpp"
 #include "common/tls/authority.hpp"
@@ -88,11 +89,22 @@ Result<void> revoke_in(Revocations& list, const document::Document& document,
 
 Result<void> revoke_user(const AdminCluster& cluster, const document::Document& document,
                          const std::string& user, FileCalls& calls) {
+    TRY(const auto outcomes, revoke_users(cluster, document, {user}, calls));
+    return outcomes.front();
+}
+
+Result<Outcomes> revoke_users(const AdminCluster& cluster, const document::Document& document,
+                              const std::vector<std::string>& users, FileCalls& calls) {
     auto list = read_revocations(cluster.folder);
-    TRY_VOID(revoke_in(list, document, user, stored_user_certificate(cluster.folder, user),
-                       SystemClock().wall()));
-    TRY_VOID(write_revocations(cluster.folder, list, calls));
-    return cluster.save_secrets();
+    auto outcomes = to_vector(users, [&](const std::string& user) {
+        return revoke_in(list, document, user, stored_user_certificate(cluster.folder, user),
+                         SystemClock().wall());
+    });
+    if (std::ranges::any_of(outcomes, [](const auto& one) { return one.has_value(); })) {
+        TRY_VOID(write_revocations(cluster.folder, list, calls));
+        TRY_VOID(cluster.save_secrets());
+    }
+    return outcomes;
 }
 
 bool has_revoked_certificate(const ClusterFolder& folder, const Revocations& list,

@@ -4,9 +4,11 @@
 #include <chrono>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "common/base/clock.hpp"
 #include "common/base/files.hpp"
+#include "common/base/outcomes.hpp"
 #include "common/base/result.hpp"
 #include "common/cluster/revocations.hpp"
 #include "common/document/document.hpp"
@@ -34,6 +36,10 @@ Result<void> revoke_in(Revocations& list, const document::Document& document,
 // save_secrets().
 Result<void> revoke_user(const AdminCluster& cluster, const document::Document& document,
                          const std::string& user, FileCalls& calls = system_files());
+// With one write for all. The outcomes are those of revoke_in().
+Result<Outcomes> revoke_users(const AdminCluster& cluster, const document::Document& document,
+                              const std::vector<std::string>& users,
+                              FileCalls& calls = system_files());
 
 // Brokers refuse the user's certificates whose validity begins at or before this time.
 std::chrono::sys_seconds certificates_revoked_until(const Revocations& list, std::string_view user);

@@ -135,11 +135,11 @@ Result<AdminAnswer> serve_user_rotate(const AdminCluster& cluster, const AdminRe
     const auto& name = body.name;
     const bool revokes = *body.revoke;
     TRY(const auto document, cluster.document());
-    UserRemoval removal(cluster, document, name);
+    UserRemoval removal(cluster, document, {name});
     UserCommand command{
         .change = {.user = name, .kind = UserChangeKind::replace, .revokes = revokes},
         .make = [&](UserAccounts& accounts) {
-            return accounts.rotate(name, revokes ? removal.steps().revoke : UserStep());
+            return accounts.rotate(name, revokes ? removal.revocation_for_rotation() : UserStep());
         }};
     TRY(command.required, issuable_credentials(cluster, document));
     command.keeps_password = *body.certificate_only;
@@ -184,7 +184,7 @@ Result<AdminAnswer> plan_user_delete(const AdminCluster& cluster, const AdminReq
     const auto& name = body.name;
     TRY_VOID(check_user_not_declared(cluster.folder, name));
     TRY(const auto document, cluster.document());
-    UserRemoval removal(cluster, document, name);
+    UserRemoval removal(cluster, document, {name});
     TRY_VOID(*body.keep_acls ? Result<void>() : removal.read_rights());
     TRY(const bool is_issued, has_issued_credentials(cluster, document, name));
     if (!is_issued && !removal.steps().exists_elsewhere) {
@@ -220,16 +220,12 @@ Result<AdminAnswer> serve_user_delete(const AdminCluster& cluster, const AdminRe
     TRY(const auto document, cluster.document());
     // It holds the lock that keeps other changes to ACLs away.
     auto overrides = user_overrides(cluster, UserChangeKind::remove);
-    UserRemoval removal(cluster, document, name);
+    UserRemoval removal(cluster, document, {name});
     if (!coordinator::flag(request.http, "keep_acls")) {
         TRY_VOID(removal.read_rights());
     }
     const auto& rights = removal.rights();
-    bool logs_in_elsewhere = false;
-    if (accepts_tickets_or_tokens(document)) {
-        TRY(const bool is_issued, has_issued_credentials(cluster, document, name));
-        logs_in_elsewhere = !is_issued;
-    }
+    TRY_VOID(removal.read_logins());
     overrides.note_change(rights.acls);
     for (const auto& quota : rights.quotas) {
         overrides.note_change(quota);
@@ -240,11 +236,6 @@ Result<AdminAnswer> serve_user_delete(const AdminCluster& cluster, const AdminRe
         .has_files = false};
     TRY(auto answer, change_user(cluster, request, std::move(overrides), command));
     auto left = removal.await_enforcement();
-    if (logs_in_elsewhere) {
-        left.emplace_back(
-            "a Kerberos or OAuth login of this name works again after its connections are closed, "
-            "unless the account is disabled where it was issued");
-    }
     const auto removed =
         rights.empty() ? ""
                        : fmt::format(", with {} and {}", counted(rights.acls.removed.size(), "ACL"),

@@ -149,11 +149,14 @@ Outcomes ClusterIssuer::set_passwords(kafka::ScramMechanism mechanism,
     return outcomes;
 }
 
-Result<void> ClusterIssuer::delete_password(const std::string& user,
-                                            kafka::ScramMechanism mechanism) {
-    TRY_VOID(send_removal(user, mechanism, random_hex(kGeneratedPasswordBytes)));
-    TRY_VOID(send_removal(user, mechanism, ""));
-    await_brokers({user}, mechanism, false);
+Result<void> ClusterIssuer::delete_passwords(const std::vector<std::string>& users,
+                                             kafka::ScramMechanism mechanism) {
+    TRY(const auto requests, guard::removal_requests(approvals_, mechanism, users));
+    for (const auto& request : requests) {
+        TRY_VOID(ask_kafka(cluster_, kafka::ApiKey::alter_user_scram_credentials, request,
+                           kafka::decode_alter_scram_users));
+    }
+    await_brokers(users, mechanism, false);
     return {};
 }
 
@@ -177,23 +180,6 @@ Result<tls::Credentials> ClusterIssuer::issue_certificate(const std::string& use
 
 bool ClusterIssuer::is_certificate_revoked(const std::string& user) {
     return has_revoked_certificate(cluster_.folder, revocations(), user);
-}
-
-Result<void> ClusterIssuer::send_removal(const std::string& user, kafka::ScramMechanism mechanism,
-                                         std::string_view password) {
-    if (approvals_.size() != 1 || approvals_.front()->user != user ||
-        approvals_.front()->kind != guard::UserChange::Kind::remove) {
-        return fail(ErrorKind::internal, "this change of user " + user + " has no approval",
-                    "NOT_APPROVED");
-    }
-    auto request = request_for(approvals_.front(), mechanism, password, random_hex(kSaltBytes));
-    auto done = ask_any_broker<void>(
-        broker_agents(cluster_), [&](kafka::Exchange& exchange, kafka::CallLimit limit) {
-            return exchange.ask(kafka::ApiKey::alter_user_scram_credentials, request,
-                                kafka::decode_alter_scram_users, limit);
-        });
-    OPENSSL_cleanse(request.data(), request.size());
-    return done;
 }
 
 // KRaft brokers learn of a change after the controller has confirmed it. The next command must see

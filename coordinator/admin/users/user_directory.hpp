@@ -47,7 +47,8 @@ class ClusterIssuer : public CredentialIssuer {
                            std::vector<kafka::ScramPassword> passwords) override;
     // A controller that has lost the credential would crash on its deletion, and at each start
     // after it. So this first gives every node a credential whose password nobody knows.
-    Result<void> delete_password(const std::string& user, kafka::ScramMechanism mechanism) override;
+    Result<void> delete_passwords(const std::vector<std::string>& users,
+                                  kafka::ScramMechanism mechanism) override;
     Result<tls::Credentials> issue_certificate(const std::string& user) override;
     bool is_certificate_revoked(const std::string& user) override;
     Result<void> save() override { return cluster_.save_secrets(); }
@@ -59,8 +60,6 @@ class ClusterIssuer : public CredentialIssuer {
     Revocations revocations_;
     bool keeps_revocations_ = false;
 
-    Result<void> send_removal(const std::string& user, kafka::ScramMechanism mechanism,
-                              std::string_view password);
     void await_brokers(const std::vector<std::string>& users, kafka::ScramMechanism mechanism,
                        bool exists);
 };

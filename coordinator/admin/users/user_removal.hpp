@@ -1,6 +1,7 @@
-// Ends a user's access, for a command and for a declaration alike. All calls block.
+// Ends the access of users, for a command and for a declaration alike. All calls block.
 #pragma once
 
+#include <map>
 #include <string>
 #include <vector>
 
@@ -13,34 +14,42 @@
 
 namespace ballast {
 
-// A step that Kafka or the list refuses is only noted, so that nothing can keep a user from being
-// deleted. The cluster and the document outlive this object.
+// A step that Kafka or the list refuses for good is only noted, so that nothing can keep a user
+// from being deleted. The cluster and the document outlive this object.
 class UserRemoval {
   public:
-    UserRemoval(const AdminCluster& cluster, const document::Document& document, std::string user);
+    UserRemoval(const AdminCluster& cluster, const document::Document& document,
+                std::vector<std::string> users);
 
     // Without this call, the ACLs and quotas stay. Errors: as ask_any_broker().
     Result<void> read_rights(const coordinator::Inventory& kept = {});
     const guard::UserRights& rights() const { return rights_; }
+    // Notes who may log in with a ticket or a token. Call it first. Errors: as ask_any_broker().
+    Result<void> read_logins();
 
-    // They refer to this object, and their caller holds lock_state().
+    // These refer to this object, and their caller holds lock_state().
     RemovalSteps steps();
+    // A full list does not keep a leaked password from being replaced.
+    UserStep revocation_for_rotation();
 
-    // One sentence for each step that was refused.
-    const std::vector<std::string>& refusals() const { return refusals_; }
-    // Waits for the brokers' proof. Returns one sentence for each way in which the earlier
-    // credentials may still work. The caller must not hold lock_state().
+    // One sentence for each way in that stays open whatever the brokers have loaded.
+    std::vector<std::string> left_open(const std::string& user) const;
+    // Waits for the brokers' proof, and returns all ways in which the earlier credentials of the
+    // first user may still work. The caller must not hold lock_state().
     std::vector<std::string> await_enforcement() const;
 
   private:
     const AdminCluster& cluster_;
     const document::Document& document_;
-    std::string user_;
+    std::vector<std::string> users_;  // without the reserved ones
     guard::UserRights rights_;
-    std::vector<std::string> refusals_;
+    bool keeps_rights_ = true;
+    std::map<std::string, std::vector<std::string>> left_;  // by user
 
+    Result<void> revoke(bool needs_room);
     Result<void> remove_rights() const;
-    Result<void> note_refusal(Result<void> done, const char* what);
+    Result<void> note_refusal(Result<void> done, const char* what,
+                              const std::vector<std::string>& users);
 };
 
 // What an administrator should know after the deletion, one sentence each.

@@ -44,9 +44,12 @@ class FailingUserWorld : public CredentialIssuer, public FileCalls {
             return step();
         });
     }
-    Result<void> delete_password(const std::string& user, ScramMechanism mechanism) override {
+    Result<void> delete_passwords(const std::vector<std::string>& users,
+                                  ScramMechanism mechanism) override {
         TRY_VOID(step());
-        passwords[user].erase(mechanism);
+        for (const auto& user : users) {
+            passwords[user].erase(mechanism);
+        }
         return step();
     }
     Result<tls::Credentials> issue_certificate(const std::string& /*user*/) override {
@@ -280,6 +283,27 @@ TEST_F(UserAccountChanges, ThePasswordAndTheRightsGoEvenIfTheRevocationCannotBeS
     EXPECT_TRUE(world_.passwords["ann"].empty());
     EXPECT_FALSE(has_rights);
     EXPECT_TRUE(accounts_.files("ann").folder);
+}
+
+TEST_F(UserAccountChanges, ABatchOfDeletionsTakesAsManyStepsAsOne) {
+    const auto steps_for = [&](const std::vector<std::string>& names) {
+        for (const auto& name : names) {
+            EXPECT_TRUE(accounts_.create(name));
+        }
+        EXPECT_FALSE(interrupt(1000, [&] { return accounts_.remove_all(names, {}); }));
+        EXPECT_TRUE(world_.passwords[names.back()].empty());
+        EXPECT_FALSE(accounts_.files(names.back()).folder);
+        return world_.steps;
+    };
+    EXPECT_EQ(steps_for({"a", "b", "c"}), steps_for({"d"}));
+}
+
+TEST_F(UserAccountChanges, TheAdviceAfterAFailureKeepsTheAcls) {
+    const auto removed = accounts_.remove(
+        "ann", {.exists_elsewhere = true,
+                .revoke = []() -> Result<void> { return fail(ErrorKind::io, "read-only"); },
+                .keeps_rights = true});
+    EXPECT_THAT(removed.error().message, testing::HasSubstr("user delete --keep-acls ann`"));
 }
 
 TEST_F(UserAccountChanges, OnlyAKnownNameIsRevoked) {

@@ -14,6 +14,7 @@
 
 #include "common/tls/authority.hpp"
 #include "common/tls/handles.hpp"
+#include "coordinator/admin/declared/declared_users.hpp"
 #include "coordinator/admin/users/user_removal.hpp"
 #include "coordinator/guard/acl_words.hpp"
 #include "coordinator/guard/user_rights.hpp"
@@ -222,9 +223,44 @@ TEST_F(RevokedUsers, TheSubjectThatBallastIssuesCountsAsTheUser) {
 
 TEST_F(RevokedUsers, ADeletionClaimsNothingThatAnotherIssuerDecides) {
     document_.security.certificates = "/etc/kafka/certificates";
-    EXPECT_TRUE(UserRemoval(cluster_, document_, "ann").steps().exists_elsewhere);
-    EXPECT_FALSE(UserRemoval(cluster_, document_, "User:ann").steps().exists_elsewhere);
+    EXPECT_TRUE(UserRemoval(cluster_, document_, {"ann"}).steps().exists_elsewhere);
+    EXPECT_FALSE(UserRemoval(cluster_, document_, {"User:ann"}).steps().exists_elsewhere);
     EXPECT_THAT(removal_warnings("ann", {}, document_), ElementsAre(HasSubstr("renewal")));
+}
+
+TEST_F(RevokedUsers, ThePasswordOfAnExternalUserCountsForItsDeletion) {
+    document::DeclaredUser user{.name = "legacy"};
+    user.authentication = document::kExternalUser;
+    const std::set<std::string> logins{"legacy SCRAM-SHA-512"};
+    EXPECT_FALSE(read_declared_user(cluster_, document_, user, logins, {})->exists);
+    user.is_deleted = true;
+    EXPECT_TRUE(read_declared_user(cluster_, document_, user, logins, {})->exists);
+}
+
+TEST_F(RevokedUsers, AConfirmedPasswordThatKafkaLacksIsLost) {
+    document_.kafka.listeners = {{"passwords", 9094, "internal", "", true, "scram-sha-512"}};
+    const auto is_lost = [&](const std::set<std::string>& logins) {
+        return read_declared_user(cluster_, document_, {.name = "ann"}, logins, {})
+            .value()
+            .has_lost_password;
+    };
+    EXPECT_FALSE(is_lost({}));
+    ASSERT_TRUE(store_private_file(root_.path() / "users/ann/password", "secret\n"));
+    EXPECT_TRUE(is_lost({}));
+    EXPECT_FALSE(is_lost({"ann SCRAM-SHA-512"}));
+    ASSERT_TRUE(store_private_file(root_.path() / "users/ann/password.pending", "next\n"));
+    EXPECT_FALSE(is_lost({}));
+}
+
+TEST_F(RevokedUsers, ABatchSavesTheListOnce) {
+    int saves = 0;
+    cluster_.save_secrets = [&] {
+        ++saves;
+        return Result<void>();
+    };
+    ASSERT_TRUE(UserRemoval(cluster_, document_, {"a", "b", "c"}).steps().revoke());
+    EXPECT_EQ(read_revocations(cluster_.folder).size(), 3U);
+    EXPECT_EQ(saves, 1);
 }
 
 }  // namespace
