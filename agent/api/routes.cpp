@@ -50,6 +50,13 @@ net::awaitable<Response> get_departure(ApiParts& parts, Request /*request*/) {
     co_return http::json_response(out);
 }
 
+// The coordinator compares its clock with this before it dates a certificate or a revocation.
+net::awaitable<Response> get_time(ApiParts& parts, Request /*request*/) {
+    Json::Value out;
+    out["time"] = to_rfc3339(parts.clock.wall());
+    co_return http::json_response(out);
+}
+
 // Returns the serial numbers of the inter-broker password in the node's file and in its JVM.
 net::awaitable<Response> get_password_serials(ApiParts& parts, Request /*request*/) {
     const auto loaded = parts.node.identity().secrets_dir / kLoadedPasswordSerial;
@@ -104,6 +111,7 @@ std::vector<http::Route> make_routes(ApiParts& parts) {
     std::vector<http::Route> routes{
         {"GET", "/v1/node", Role::viewer, bind(parts, get_node)},
         {"GET", "/v1/departure", Role::node, bind(parts, get_departure)},
+        {"GET", "/v1/time", Role::viewer, bind(parts, get_time)},
         {"GET", "/v1/logs", Role::viewer, stream(parts, parts.logs)},
         {"GET", "/v1/events", Role::viewer, stream(parts, parts.events)},
         {"POST", "/v1/commands", Role::operator_, bind(parts, post_command)},

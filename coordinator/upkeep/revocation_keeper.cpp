@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -12,6 +13,7 @@
 #include "common/net/blocking.hpp"
 #include "common/net/pause.hpp"
 #include "coordinator/admin/users/enforcement.hpp"
+#include "coordinator/admin/users/revoked_users.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/health/revocation_proofs.hpp"
 #include "coordinator/state/revocation_file.hpp"
@@ -27,6 +29,9 @@ class RevocationKeeper {
 
     boost::asio::awaitable<void> look() {
         const auto now = parts_.clock.steady();
+        if (now >= next_comparison_) {
+            co_await compare();
+        }
         if (now >= next_read_ || (now >= next_delivery_ && !outdated_nodes().empty())) {
             co_await read();
             if (auto nodes = outdated_nodes(); !nodes.empty()) {
@@ -50,18 +55,33 @@ class RevocationKeeper {
     bool is_empty_ = true;
     SteadyTime next_read_;
     SteadyTime next_delivery_;
+    SteadyTime next_comparison_;
+    std::optional<Notice> wrong_clock_;
     SteadyTime next_follow_;
     MetadataProgress metadata_;  // since the list last changed
     std::string failure_;
     std::map<std::string, SteadyTime> unenforced_since_;
     std::vector<Notice> notices_;
 
+    boost::asio::awaitable<void> compare() {
+        std::optional<Notice> found;
+        AdminWork work = [&](const AdminCluster& cluster) {
+            found = compare_clocks(cluster);
+            return std::string();
+        };
+        (void)co_await administer_(std::move(work));  // Without an answer, nothing is known.
+        wrong_clock_ = std::move(found);
+        next_comparison_ = parts_.clock.steady() + (wrong_clock_ ? kRetry : kGrace);
+    }
+
     // An entry that has expired makes every node outdated, and the delivery removes it.
     boost::asio::awaitable<void> read() {
         const auto now = parts_.clock.wall();
         const auto found = co_await run_blocking(parts_.disk, [this, now] {
             auto list = read_revocations(folder_);
-            drop_expired_revocations(list, now);
+            if (!wrong_clock_) {
+                drop_expired_revocations(list, now);
+            }
             return std::pair(revocations_digest(list), list.empty());
         });
         if (std::exchange(digest_, found.first) != found.first) {
@@ -132,7 +152,11 @@ class RevocationKeeper {
                 }
             }
         }
-        if (auto notices = unenforced_notices(lasting); notices != notices_) {
+        auto notices = unenforced_notices(lasting);
+        if (wrong_clock_) {
+            notices.push_back(*wrong_clock_);
+        }
+        if (notices != notices_) {
             notices_ = notices;
             parts_.set_notices(std::move(notices));
         }

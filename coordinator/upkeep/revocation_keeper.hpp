@@ -1,5 +1,5 @@
 // Delivers the list of revoked users to every node that holds another one, and reports the brokers
-// that do not enforce it.
+// that do not enforce it, a list that fills up, and a clock that would date it wrongly.
 #pragma once
 
 #include <boost/asio/awaitable.hpp>

@@ -10,11 +10,11 @@
 namespace ballast {
 
 void DeclarationReport::add_failure(const std::string& subject, const Error& error) {
-    // These end when brokers have started, when the controller has restarted with an authorizer, or
-    // when its quota has recovered.
+    // These end when brokers have started, when the controller has restarted with an authorizer,
+    // when its quota has recovered, or when the clocks agree.
     constexpr auto kTemporary = std::to_array<std::string_view>(
         {"INVALID_REPLICATION_FACTOR", "NOT_CONTROLLER", "TOPIC_ALREADY_EXISTS",
-         "SECURITY_DISABLED", "THROTTLING_QUOTA_EXCEEDED"});
+         "SECURITY_DISABLED", "THROTTLING_QUOTA_EXCEEDED", "COORDINATOR_CLOCK_DIFFERS"});
     const bool is_final = (error.kind == ErrorKind::invalid || error.kind == ErrorKind::refused) &&
                           std::ranges::count(kTemporary, error.code) == 0;
     (is_final ? refused : waiting).push_back(subject + ": " + error.message);

@@ -152,7 +152,11 @@ Outcomes issue_declared_users(const AdminCluster& cluster, const document::Docum
     }
     issuer.keep_revocations();
     std::vector<Issuance> planned;
+    const bool dates =
+        std::ranges::any_of(users, [](const auto& one) { return one.found.needs_certificate; });
+    const auto clock = dates ? check_clock(cluster) : Result<void>();
     auto outcomes = to_vector(users, [&](const DeclaredUserChange& one) -> Result<void> {
+        TRY_VOID(one.found.needs_certificate ? clock : Result<void>());
         TRY(auto issuance, plan_issuance(cluster, document, issuer, one));
         planned.push_back(std::move(issuance));
         return {};
@@ -223,6 +227,10 @@ Result<UserState> read_declared_user(const AdminCluster& cluster,
 Outcomes validate_declared_users(const AdminCluster& cluster, const document::Document& document,
                                  const std::vector<DeclaredUserChange>& users) {
     Outcomes outcomes(users.size());
+    // A deletion that waits here keeps its consent.
+    continue_batch(users, outcomes, is_removal, [&](const auto& some) {
+        return Outcomes(some.size(), check_clock_for_revocation(cluster, document));
+    });
     continue_batch(users, outcomes, gets_credentials, [&](const auto& some) {
         ClusterIssuer issuer(cluster);
         const auto found = look_up_passwords(issuer, some);

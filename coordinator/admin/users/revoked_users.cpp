@@ -4,25 +4,78 @@
 
 #include <algorithm>
 
+#include "common/agent_api/at_once.hpp"
 #include "common/base/collect.hpp"
+#include "common/base/json.hpp"
 #include "common/document/listeners.hpp"
 #include "common/document/principals.hpp"
 #include "common/tls/authority.hpp"
 #include "common/tls/lifetimes.hpp"
 #include "coordinator/credentials/user_accounts.hpp"
 #include "coordinator/plan/changes/super_users.hpp"
+#include "coordinator/state/owned_files.hpp"
 #include "coordinator/state/revocation_file.hpp"
 
 namespace ballast {
 namespace {
 
-std::string stored_user_certificate(const ClusterFolder& folder, const std::string& user) {
-    return is_plain_user_name(user)
-               ? read_file(users_folder(folder) / user / kUserCertificate).value_or("")
-               : "";
+constexpr const char* kLatestCertificate = "latest.crt";
+
+std::string stored_user_certificate(const ClusterFolder& folder, const std::string& user,
+                                    const char* file = kUserCertificate) {
+    return is_plain_user_name(user) ? read_file(users_folder(folder) / user / file).value_or("")
+                                    : "";
+}
+
+bool begins_later(std::string_view certificate, std::string_view other) {
+    const auto first = tls::validity(certificate);
+    const auto second = tls::validity(other);
+    return first && (!second || first->from > second->from);
+}
+
+// Of all that the user was issued, this one begins last.
+std::string latest_certificate(const ClusterFolder& folder, const std::string& user) {
+    const auto stored = stored_user_certificate(folder, user);
+    const auto kept = stored_user_certificate(folder, user, kLatestCertificate);
+    return begins_later(kept, stored) ? kept : stored;
 }
 
 }  // namespace
+
+std::optional<coordinator::Notice> compare_clocks(const AdminCluster& cluster) {
+    if (!cluster.agents) {
+        return std::nullopt;
+    }
+    std::vector<WallTime> times;
+    for (const auto& answer : agent_api::ask_all(cluster.agents, cluster.nodes,
+                                                 {.target = "/v1/time"}, agent_api::kAnswerLimit)) {
+        const auto json = parse_json(answer.value_or("")).value_or(Json::Value());
+        if (const auto time = parse_rfc3339(JsonView(json).string("time").value_or(""))) {
+            times.push_back(*time);
+        }
+    }
+    return wrong_clock_notice(SystemClock().wall(), std::move(times));
+}
+
+Result<void> check_clock(const AdminCluster& cluster) {
+    if (const auto wrong = compare_clocks(cluster)) {
+        return fail(ErrorKind::refused, wrong->message + "; " + wrong->next_step, wrong->code);
+    }
+    return {};
+}
+
+Result<void> check_clock_for_revocation(const AdminCluster& cluster,
+                                        const document::Document& document) {
+    return any_listener_accepts(document.kafka, "mtls") ? check_clock(cluster) : Result<void>();
+}
+
+Result<void> keep_latest_certificate(const ClusterFolder& folder, const std::string& user,
+                                     std::string_view next) {
+    const auto latest = latest_certificate(folder, user);
+    return begins_later(latest, next)
+               ? store_private_file(users_folder(folder) / user / kLatestCertificate, latest)
+               : Result<void>();
+}
 
 Result<Revocations> absorb_revocations(const AdminCluster& cluster, const Revocations& of_nodes,
                                        bool drops_expired) {
@@ -30,8 +83,10 @@ Result<Revocations> absorb_revocations(const AdminCluster& cluster, const Revoca
     const auto before = read_revocations(cluster.folder);
     auto list = before;
     merge_revocations(list, of_nodes);
-    if (drops_expired) {
-        drop_expired_revocations(list, SystemClock().wall());
+    // A clock that is ahead would end entries early.
+    if (auto rest = list; drops_expired && drop_expired_revocations(rest, SystemClock().wall()) &&
+                          check_clock(cluster)) {
+        list = std::move(rest);
     }
     // Both calls skip what has not changed, and finish what an earlier failure has left.
     if (!list.empty() || !before.empty()) {
@@ -95,9 +150,10 @@ Result<void> revoke_user(const AdminCluster& cluster, const document::Document& 
 
 Result<Outcomes> revoke_users(const AdminCluster& cluster, const document::Document& document,
                               const std::vector<std::string>& users, FileCalls& calls) {
+    TRY_VOID(check_clock_for_revocation(cluster, document));
     auto list = read_revocations(cluster.folder);
     auto outcomes = to_vector(users, [&](const std::string& user) {
-        return revoke_in(list, document, user, stored_user_certificate(cluster.folder, user),
+        return revoke_in(list, document, user, latest_certificate(cluster.folder, user),
                          SystemClock().wall());
     });
     if (std::ranges::any_of(outcomes, [](const auto& one) { return one.has_value(); })) {

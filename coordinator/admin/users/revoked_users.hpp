@@ -2,6 +2,7 @@
 #pragma once
 
 #include <chrono>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -13,8 +14,23 @@
 #include "common/cluster/revocations.hpp"
 #include "common/document/document.hpp"
 #include "coordinator/admin/admin_cluster.hpp"
+#include "coordinator/plan/health/revocation_proofs.hpp"
 
 namespace ballast {
+
+// Compares the coordinator's clock with the agents'. Those of 0.5.0 do not tell their time.
+std::optional<coordinator::Notice> compare_clocks(const AdminCluster& cluster);
+// Certificates and their revocations are dated by that clock. Errors: refused.
+Result<void> check_clock(const AdminCluster& cluster);
+// The same, unless no listener accepts certificates.
+Result<void> check_clock_for_revocation(const AdminCluster& cluster,
+                                        const document::Document& document);
+
+// Call it before the stored certificate is replaced by `next`. A clock that was ahead has dated
+// certificates that begin later than their successors, and a revocation must cover those too.
+// Errors: io.
+Result<void> keep_latest_certificate(const ClusterFolder& folder, const std::string& user,
+                                     std::string_view next);
 
 // Adds what the nodes hold to the stored list, and returns the whole. It takes lock_state().
 // Errors: io, and those of save_secrets().

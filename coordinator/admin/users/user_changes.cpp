@@ -73,6 +73,14 @@ Result<api::UserChange> change_user(const AdminCluster& cluster, const AdminRequ
     if (command.has_files) {
         TRY(const auto files, read_credential_files(users_folder(cluster.folder) / change.user));
         TRY(answer.files, api::read<api::UserCredentialFiles>(credential_files_json(files)));
+        const auto valid =
+            tls::validity(files.contains(kUserCertificate) ? files.at(kUserCertificate) : "");
+        if (valid && valid->from > SystemClock().wall()) {
+            answer.warnings.edit().push_back(fmt::format(
+                "the new certificate is valid only from {}, because it must begin after a revoked "
+                "one that a wrong clock has dated; to connect sooner, use another user name",
+                to_rfc3339(valid->from)));
+        }
     }
     return answer;
 }
@@ -88,6 +96,7 @@ Result<RequiredCredentials> issuable_credentials(const AdminCluster& cluster,
                     "pki/ca.key, which is where `ballast nodes prepare` first ran",
                     "CA_KEY_MISSING");
     }
+    TRY_VOID(required.certificate ? check_clock(cluster) : Result<void>());
     return required;
 }
 

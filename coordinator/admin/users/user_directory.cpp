@@ -175,7 +175,10 @@ const Revocations& ClusterIssuer::revocations() {
 Result<tls::Credentials> ClusterIssuer::issue_certificate(const std::string& user) {
     TRY(const auto authority, load_authority(cluster_.folder));
     const auto revoked_until = certificates_revoked_until(revocations(), user);
-    return authority.issue({.name = user, .role = tls::Role::none, .begins_after = revoked_until});
+    TRY(auto made,
+        authority.issue({.name = user, .role = tls::Role::none, .begins_after = revoked_until}));
+    TRY_VOID(keep_latest_certificate(cluster_.folder, user, made.certificate));
+    return made;
 }
 
 bool ClusterIssuer::is_certificate_revoked(const std::string& user) {

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <chrono>
 #include <map>
 #include <utility>
 
@@ -116,6 +117,27 @@ std::vector<std::string> unenforced_sentences(const std::vector<Unenforced>& bro
     return to_vector(unenforced_notices(brokers), [](const coordinator::Notice& notice) {
         return notice.message + "; " + notice.next_step;
     });
+}
+
+std::optional<coordinator::Notice> wrong_clock_notice(WallTime own,
+                                                      std::vector<WallTime> of_agents) {
+    const auto asked = of_agents.size();
+    std::erase_if(of_agents, [&](WallTime time) {
+        return std::chrono::abs(time - own) <= std::chrono::minutes{1};
+    });
+    if (of_agents.empty() || 2 * of_agents.size() < asked) {
+        return std::nullopt;
+    }
+    return coordinator::Notice{
+        .code = "COORDINATOR_CLOCK_DIFFERS",
+        .message = fmt::format(
+            "the coordinator's clock is {} min {} that of {} of {} nodes, so it "
+            "neither issues nor revokes the certificates of users",
+            std::chrono::round<std::chrono::minutes>(std::chrono::abs(own - of_agents.front()))
+                .count(),
+            own > of_agents.front() ? "ahead of" : "behind", of_agents.size(), asked),
+        .next_step = "synchronize the clocks of all hosts, for example with NTP",
+        .degrades = true};
 }
 
 }  // namespace ballast

@@ -62,4 +62,8 @@ std::vector<std::string> unenforced_sentences(const std::vector<Unenforced>& bro
 // One warning for each reason. Only a release that deletes a user waits for them, or fails.
 std::vector<coordinator::Notice> unenforced_notices(const std::vector<Unenforced>& brokers);
 
+// Returns the finding if at least half of these times of agents are over a minute from `own`.
+std::optional<coordinator::Notice> wrong_clock_notice(WallTime own,
+                                                      std::vector<WallTime> of_agents);
+
 }  // namespace ballast

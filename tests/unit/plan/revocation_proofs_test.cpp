@@ -57,5 +57,15 @@ TEST(RevocationProofs, ABrokerWithTheListCountsOnlyAfterItHasAppliedTheMetadata)
     EXPECT_EQ(left_after(100, false), 0U);
 }
 
+TEST(RevocationProofs, TheClockIsWrongIfHalfOfTheAgentsDisagree) {
+    const WallTime now{std::chrono::days{20'000}};
+    const auto near = now + std::chrono::seconds{50};
+    const auto far = now - std::chrono::hours{1};
+    EXPECT_FALSE(wrong_clock_notice(now, {}));
+    EXPECT_FALSE(wrong_clock_notice(now, {near, near, far}));
+    EXPECT_TRUE(wrong_clock_notice(now, {near, far}).value().message.contains("60 min ahead"));
+    EXPECT_TRUE(wrong_clock_notice(far, {now}).value().message.contains("60 min behind"));
+}
+
 }  // namespace
 }  // namespace ballast

@@ -263,5 +263,21 @@ TEST_F(RevokedUsers, ABatchSavesTheListOnce) {
     EXPECT_EQ(saves, 1);
 }
 
+TEST_F(RevokedUsers, AReplacedCertificateFromAClockThatWasAheadIsRevokedToo) {
+    const auto file = root_.path() / "users/ann/client.crt";
+    const auto later =
+        std::chrono::floor<std::chrono::seconds>(SystemClock().wall()) + std::chrono::hours{5};
+    const auto ahead = authority_.issue({.name = "ann", .begins_after = later})->certificate;
+    ASSERT_TRUE(store_private_file(file, ahead));
+    for (int rotation = 0; rotation < 2; ++rotation) {
+        const auto next = issue();
+        ASSERT_TRUE(keep_latest_certificate(cluster_.folder, "ann", next));
+        ASSERT_TRUE(store_private_file(file, next));
+    }
+    ASSERT_TRUE(revoke_user(cluster_, document_, "ann"));
+    list_ = read_revocations(cluster_.folder);
+    EXPECT_TRUE(is_refused(ahead));
+}
+
 }  // namespace
 }  // namespace ballast
