@@ -21,6 +21,18 @@ constexpr std::size_t kLongestRevokedName = 255;
 // Far from the end of the range, so that a number can always rise.
 constexpr std::int64_t kHighestRevocationNumber = std::int64_t{1} << 60;
 
+// The entries with a lower number than this one's are forgotten.
+constexpr std::string_view kForgotten = "(forgotten before)";
+
+std::int64_t lowest_kept_number(const Revocations& list) {
+    const auto entry = list.find(kForgotten);
+    return entry == list.end() ? 0 : entry->second.number;
+}
+
+std::int64_t revocation_number_at(WallTime time) {
+    return std::chrono::floor<std::chrono::milliseconds>(time.time_since_epoch()).count();
+}
+
 Result<void> check_revoked_name(std::string_view name) {
     const auto is_control = [](unsigned char c) { return c < 0x20 || c == 0x7f; };
     if (name.empty() || name.size() > kLongestRevokedName ||
@@ -74,14 +86,18 @@ Result<void> add_revocation(Revocations& list, std::string_view name, WallTime n
                             std::chrono::sys_seconds certificates_until,
                             std::chrono::sys_seconds expires) {
     TRY_VOID(check_revoked_name(name));
+    if (name == kForgotten) {
+        return fail(ErrorKind::refused, fmt::format("{} is reserved and cannot be revoked", name));
+    }
     if (list.size() >= kMostRevocations && !list.contains(name)) {
         return fail(ErrorKind::refused,
-                    fmt::format("the list of revoked users is full ({} names)", kMostRevocations),
+                    fmt::format("the list of revoked users is full ({} names); make room with "
+                                "`ballast user forget-revocations`",
+                                kMostRevocations),
                     kRevocationsFull);
     }
+    const auto millis = std::max(revocation_number_at(now), lowest_kept_number(list));
     auto& entry = list[std::string(name)];
-    const std::int64_t millis =
-        std::chrono::floor<std::chrono::milliseconds>(now.time_since_epoch()).count();
     entry = stronger_revocation(entry, {.number = std::max(millis, entry.number + 1),
                                         .certificates_until = certificates_until,
                                         .expires = expires});
@@ -99,10 +115,23 @@ bool merge_revocations(Revocations& list, const Revocations& other) {
     return has_changed;
 }
 
+std::size_t forget_revocations(Revocations& list, WallTime time, WallTime now) {
+    // A node that is away for longer brings the entries back, which is safe.
+    constexpr std::chrono::days kLasts{30};
+    auto& own = list[std::string(kForgotten)];
+    own = stronger_revocation(own,
+                              {.number = revocation_number_at(time),
+                               .expires = std::chrono::floor<std::chrono::seconds>(now) + kLasts});
+    return static_cast<std::size_t>(std::ranges::count_if(
+        list, [&](const auto& entry) { return entry.second.number < own.number; }));
+}
+
 bool drop_expired_revocations(Revocations& list, WallTime now) {
     const auto second = std::chrono::floor<std::chrono::seconds>(now);
-    return std::erase_if(list, [&](const auto& entry) { return entry.second.expires < second; }) >
-           0;
+    const auto lowest = lowest_kept_number(list);
+    return std::erase_if(list, [&](const auto& entry) {
+               return entry.second.expires < second || entry.second.number < lowest;
+           }) > 0;
 }
 
 std::string revocations_text(const Revocations& list) {

@@ -51,6 +51,10 @@ Result<void> add_revocation(Revocations& list, std::string_view name, WallTime n
 // Makes `list` revoke everything that `other` does, too. Returns whether that changed it.
 bool merge_revocations(Revocations& list, const Revocations& other);
 
+// Makes the entries from before `time` count as expired, and returns how many those are. A merge
+// would bring back what is merely erased, so this adds an entry of its own, which names no user.
+std::size_t forget_revocations(Revocations& list, WallTime time, WallTime now);
+
 // Returns whether any entry had expired.
 bool drop_expired_revocations(Revocations& list, WallTime now);
 

@@ -52,7 +52,7 @@ class RevocationKeeper {
     const ClusterFolder& folder_;
     const Administer& administer_;
     std::string digest_;
-    bool is_empty_ = true;
+    std::size_t names_ = 0;
     SteadyTime next_read_;
     SteadyTime next_delivery_;
     SteadyTime next_comparison_;
@@ -82,12 +82,12 @@ class RevocationKeeper {
             if (!wrong_clock_) {
                 drop_expired_revocations(list, now);
             }
-            return std::pair(revocations_digest(list), list.empty());
+            return std::pair(revocations_digest(list), list.size());
         });
         if (std::exchange(digest_, found.first) != found.first) {
             metadata_ = {};
         }
-        is_empty_ = found.second;
+        names_ = found.second;
         next_read_ = parts_.clock.steady() + kRetry;
     }
 
@@ -123,7 +123,7 @@ class RevocationKeeper {
     boost::asio::awaitable<void> follow() {
         const auto proofs = revocation_proofs(parts_.views.view());
         const auto awaits = [&](const RevocationProof& one) { return metadata_.awaits(one); };
-        if (is_empty_ || parts_.clock.steady() < next_follow_ ||
+        if (names_ == 0 || parts_.clock.steady() < next_follow_ ||
             std::ranges::none_of(proofs, awaits)) {
             co_return;
         }
@@ -142,7 +142,7 @@ class RevocationKeeper {
         const auto now = parts_.clock.steady();
         auto before = std::exchange(unenforced_since_, {});
         std::vector<Unenforced> lasting;
-        if (!is_empty_) {
+        if (names_ > 0) {
             for (auto& broker :
                  find_unenforced(revocation_proofs(parts_.views.view()), digest_, metadata_)) {
                 const auto since = before.try_emplace(broker.node, now).first->second;
@@ -153,8 +153,10 @@ class RevocationKeeper {
             }
         }
         auto notices = unenforced_notices(lasting);
-        if (wrong_clock_) {
-            notices.push_back(*wrong_clock_);
+        for (const auto& other : {wrong_clock_, filling_list_notice(names_)}) {
+            if (other) {
+                notices.push_back(*other);
+            }
         }
         if (notices != notices_) {
             notices_ = notices;

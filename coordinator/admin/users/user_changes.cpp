@@ -257,4 +257,34 @@ Result<AdminAnswer> serve_user_delete(const AdminCluster& cluster, const AdminRe
     return AdminAnswer{api::write(answer), "deleted user " + name + removed};
 }
 
+// The revocation keeper takes the shorter list to the nodes.
+Result<AdminAnswer> serve_forget_revocations(const AdminCluster& cluster,
+                                             const AdminRequest& request) {
+    TRY(const auto body, api::read_request<api::ForgetRevocationsRequest>(request.body));
+    TRY(const auto consent, consent_of(request));
+    TRY_VOID(check_clock(cluster));
+    TRY(const auto lock, lock_state(cluster.folder));
+    auto list = read_revocations(cluster.folder);
+    const auto now = SystemClock().wall();
+    const auto time = now - std::chrono::seconds{body.older_than_seconds};
+    const auto count = forget_revocations(list, time, now);
+    const auto answer = api::write(api::ForgottenRevocations{static_cast<std::int64_t>(count)});
+    if (count == 0) {
+        return AdminAnswer{answer};
+    }
+    const auto what =
+        fmt::format("{} from before {}", counted(count, "revocation"), to_rfc3339(time));
+    TRY_VOID(guard::check_consent(
+        {{.kind = guard::EffectKind::weakens_security,
+          .object = "the list of revoked users",
+          .message = fmt::format("this forgets {}; the revoked certificates work again, unless "
+                                 "they have expired or their CA has been replaced",
+                                 what)}},
+        consent));
+    drop_expired_revocations(list, now);
+    TRY_VOID(write_revocations(cluster.folder, list));
+    TRY_VOID(cluster.save_secrets());
+    return AdminAnswer{answer, "forgot " + what};
+}
+
 }  // namespace ballast

@@ -11,5 +11,7 @@ Result<AdminAnswer> serve_user_create(const AdminCluster& cluster, const AdminRe
 Result<AdminAnswer> serve_user_rotate(const AdminCluster& cluster, const AdminRequest& request);
 Result<AdminAnswer> serve_user_delete(const AdminCluster& cluster, const AdminRequest& request);
 Result<AdminAnswer> plan_user_delete(const AdminCluster& cluster, const AdminRequest& request);
+Result<AdminAnswer> serve_forget_revocations(const AdminCluster& cluster,
+                                             const AdminRequest& request);
 
 }  // namespace ballast

@@ -124,15 +124,19 @@ std::vector<AdminRoute> user_routes() {
         route->api.session_refusal = coordinator::kSessionGetsNoCredential;
     }
 
-    std::vector<AdminRoute> routes{admin_route("GET", "/v1/users", serve_user_list, "listUsers",
-                                               "List the users that can authenticate", "UserList"),
-                                   std::move(create),
-                                   std::move(rotate),
-                                   std::move(plan),
-                                   std::move(remove),
-                                   std::move(settings),
-                                   std::move(secrets),
-                                   std::move(backup)};
+    std::vector<AdminRoute> routes{
+        admin_route("GET", "/v1/users", serve_user_list, "listUsers",
+                    "List the users that can authenticate", "UserList"),
+        std::move(create),
+        std::move(rotate),
+        std::move(plan),
+        std::move(remove),
+        admin_route("POST", "/v1/users/forget-revocations", serve_forget_revocations,
+                    "forgetRevocations", "Remove old entries from the list of revoked users",
+                    "ForgottenRevocations", "ForgetRevocationsRequest"),
+        std::move(settings),
+        std::move(secrets),
+        std::move(backup)};
     for (auto& route : routes) {
         route.needs_coordinator_state = true;
     }

@@ -6,6 +6,7 @@
 
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
+#include "common/base/plural.hpp"
 #include "common/base/shell_word.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/admin/users/user_directory.hpp"
@@ -172,6 +173,19 @@ Result<int> run_user_delete(const Reader& read, const ClusterChoice& choice, Ter
     return delete_user(read.argument(), keeps_acls, choice, terminal);
 }
 
+Result<int> run_forget_revocations(const Reader& read, const ClusterChoice& choice,
+                                   Terminal& terminal) {
+    const api::ForgetRevocationsRequest request{
+        std::chrono::floor<std::chrono::seconds>(read.duration("older-than")).count(),
+        true_if_given(read, "allow-less-security")};
+    TRY(const auto answer,
+        post_admin<api::ForgottenRevocations>(choice, "/v1/users/forget-revocations", request));
+    terminal.result()["forgotten"] = Json::Int64{answer.forgotten};
+    terminal.write(fmt::format("forgot {}\n",
+                               counted(static_cast<std::size_t>(answer.forgotten), "revocation")));
+    return kExitDone;
+}
+
 ArgumentSpec one_user() {
     return {.value = value(ValueKind::text, "USER"),
             .help = "User name, as used in ACLs and quotas"};
@@ -268,11 +282,35 @@ CommandSpec user_delete_spec() {
                  "was deleted, but a broker does not enforce that yet"}}};
 }
 
+CommandSpec forget_revocations_spec() {
+    constexpr std::int64_t kTwentyYears = 630'720'000;
+    return {.path = "user forget-revocations",
+            .run = run_forget_revocations,
+            .summary = "Make room in the list of revoked users",
+            .text =
+                "The list holds 5,000 names. The certificates of a forgotten revocation work "
+                "again, unless they have expired or their CA has been replaced. Choose an age "
+                "beyond their lifetime, or rotate the CA first. Deleted passwords stay deleted.",
+            .options = {{.name = "older-than",
+                         .value = duration("AGE", 1, kTwentyYears),
+                         .help = "Forget the revocations of at least this age",
+                         .is_required = true},
+                        {.name = "allow-less-security",
+                         .value = flag(),
+                         .help = "Accept that their certificates may work again"},
+                        result_output()},
+            .examples = {{"ballast user forget-revocations --older-than 400d --allow-less-security",
+                          "Make room if your CA's certificates last one year"}},
+            .exit_codes = {{0, "the revocations were forgotten, or none is that old"},
+                           {3, "the coordinator is unreachable"},
+                           {4, "it was not confirmed, or the coordinator's clock is wrong"}}};
+}
+
 }  // namespace
 
 std::vector<CommandSpec> user_rows() {
-    return {user_list_spec(), user_create_spec(), user_rotate_spec(), user_delete_spec(),
-            client_config_spec()};
+    return {user_list_spec(),   user_create_spec(),        user_rotate_spec(),
+            user_delete_spec(), forget_revocations_spec(), client_config_spec()};
 }
 
 }  // namespace ballast::cli

@@ -9,6 +9,7 @@
 #include "common/agent_api/revocation_obstacles.hpp"
 #include "common/base/collect.hpp"
 #include "common/base/text.hpp"
+#include "common/cluster/revocations.hpp"
 #include "coordinator/plan/evidence.hpp"
 
 namespace ballast {
@@ -137,6 +138,21 @@ std::optional<coordinator::Notice> wrong_clock_notice(WallTime own,
                 .count(),
             own > of_agents.front() ? "ahead of" : "behind", of_agents.size(), asked),
         .next_step = "synchronize the clocks of all hosts, for example with NTP",
+        .degrades = true};
+}
+
+std::optional<coordinator::Notice> filling_list_notice(std::size_t names) {
+    if (names < kMostRevocations / 5 * 4) {
+        return std::nullopt;
+    }
+    return coordinator::Notice{
+        .code = "REVOCATIONS_FILLING",
+        .message = fmt::format("the list of revoked users has {} names; from {} on, no other user "
+                               "can be revoked",
+                               names, kMostRevocations),
+        .next_step =
+            "run `ballast user forget-revocations --older-than AGE` for revocations whose "
+            "certificates have expired or are of a CA that has been replaced",
         .degrades = true};
 }
 

@@ -66,4 +66,7 @@ std::vector<coordinator::Notice> unenforced_notices(const std::vector<Unenforced
 std::optional<coordinator::Notice> wrong_clock_notice(WallTime own,
                                                       std::vector<WallTime> of_agents);
 
+// Returns the finding if the list of revoked users is four fifths full.
+std::optional<coordinator::Notice> filling_list_notice(std::size_t names);
+
 }  // namespace ballast

@@ -67,5 +67,10 @@ TEST(RevocationProofs, TheClockIsWrongIfHalfOfTheAgentsDisagree) {
     EXPECT_TRUE(wrong_clock_notice(far, {now}).value().message.contains("60 min behind"));
 }
 
+TEST(RevocationProofs, TheWarningComesWellBeforeTheListIsFull) {
+    EXPECT_FALSE(filling_list_notice(3999));
+    EXPECT_TRUE(filling_list_notice(4000).value().degrades);
+}
+
 }  // namespace
 }  // namespace ballast

@@ -279,5 +279,27 @@ TEST_F(RevokedUsers, AReplacedCertificateFromAClockThatWasAheadIsRevokedToo) {
     EXPECT_TRUE(is_refused(ahead));
 }
 
+TEST_F(RevokedUsers, ForgettingMakesRoomAlthoughTheNodesHaveTheFullList) {
+    const auto now = SystemClock().wall();
+    ASSERT_TRUE(add_revocation(list_, "recent", now, {}, kRevokedForGood));
+    while (list_.size() < kMostRevocations) {
+        ASSERT_TRUE(add_revocation(list_, std::to_string(list_.size()),
+                                   now - std::chrono::days{500}, {}, kRevokedForGood));
+    }
+    ASSERT_TRUE(write_revocations(cluster_.folder, list_));
+    UserRemoval removal(cluster_, document_, {"ann"});
+    EXPECT_THAT(removal.steps().revoke().error().message, HasSubstr("forget-revocations"));
+
+    auto own = list_;
+    EXPECT_EQ(forget_revocations(own, now - std::chrono::days{400}, now), kMostRevocations - 1);
+    ASSERT_TRUE(write_revocations(cluster_.folder, own));
+    ASSERT_TRUE(absorb_revocations(cluster_, list_, true));
+    ASSERT_TRUE(removal.steps().revoke());
+    EXPECT_THAT(read_revocations(cluster_.folder),
+                ElementsAre(testing::Key("(forgotten before)"), testing::Key("ann"),
+                            testing::Key("recent")));
+    EXPECT_FALSE(revoke_user(cluster_, document_, "(forgotten before)"));
+}
+
 }  // namespace
 }  // namespace ballast

@@ -225,5 +225,19 @@ TEST_F(UserRoutes, OnlyTheListIsOpenToViewers) {
     }
 }
 
+TEST_F(UserRoutes, ForgettingRevocationsNeedsAConsent) {
+    Revocations list;
+    ASSERT_TRUE(add_revocation(list, "ann", SystemClock().wall() - std::chrono::hours{1}, {},
+                               kRevokedForGood));
+    ASSERT_TRUE(write_revocations(cluster_.folder, list));
+    Json::Value body;
+    body["older_than_seconds"] = 60;
+    EXPECT_FALSE(call("forgetRevocations", body));
+    EXPECT_EQ(read_revocations(cluster_.folder), list);
+    body["accept_less_security"] = true;
+    EXPECT_EQ(call("forgetRevocations", body).value().body["forgotten"].asInt(), 1);
+    EXPECT_FALSE(read_revocations(cluster_.folder).contains("ann"));
+}
+
 }  // namespace
 }  // namespace ballast
