@@ -201,7 +201,10 @@ class DeclarationPass {
     void finish(const PlannedStep& step, const Result<void>& outcome) {
         if (!outcome) {
             report_.add_failure(step.subject, outcome.error());
-            return;
+            // With this code, the change is made, and repeating it would not help.
+            if (outcome.error().code != "REVOCATION_NOT_ENFORCED") {
+                return;
+            }
         }
         if (!only_looks()) {
             step.record();

@@ -92,7 +92,8 @@ Outcomes remove_declared_users(const AdminCluster& cluster, const document::Docu
         TRY_VOID(done);
         const auto left = removal.left_open(name);
         return left.empty() ? Result<void>()
-                            : fail(ErrorKind::refused, "it is deleted, but " + join(left, "; "));
+                            : fail(ErrorKind::refused, "it is deleted, but " + join(left, "; "),
+                                   "REVOCATION_NOT_ENFORCED");
     });
 }
 

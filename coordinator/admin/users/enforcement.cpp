@@ -129,9 +129,7 @@ void follow_metadata(const AdminCluster& cluster, const std::vector<RevocationPr
         }
     }
     // By default, an idle controller writes a record every 500 ms.
-    const std::string idle_key = "metadata.max.idle.interval.ms";
-    const bool has_next = !document->kafka.config.contains(idle_key) &&
-                          !document->controllers.config.contains(idle_key);
+    const bool has_next = !document->kafka.config.contains("metadata.max.idle.interval.ms");
     for (std::size_t i = 0; i < all.size(); ++i) {
         if (const auto offset = offset_of(i)) {
             progress.note(all[i]->agent.name, *offset, has_next);

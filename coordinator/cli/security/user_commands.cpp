@@ -294,7 +294,7 @@ CommandSpec forget_revocations_spec() {
             .options = {{.name = "older-than",
                          .value = duration("AGE", 1, kTwentyYears),
                          .help = "Forget the revocations of at least this age",
-                         .is_required = true},
+                         .required = true},
                         {.name = "allow-less-security",
                          .value = flag(),
                          .help = "Accept that their certificates may work again"},

@@ -327,7 +327,8 @@ Result<UserState> KafkaModel::read_user(const document::DeclaredUser& user,
         .stored_fingerprint =
             is_stored && !(user.is_deleted ? hides_deleted_passwords : hides_replaced_passwords)
                 ? files.passwords.at(user.name)
-                : ""};
+                : "",
+        .has_lost_password = tells_lost_passwords && is_stored && !logins.contains(user.name)};
 }
 
 Result<void> KafkaModel::validate(const guard::TopicCreation& change) {

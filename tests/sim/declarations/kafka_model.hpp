@@ -60,6 +60,8 @@ class KafkaModel final : public KafkaAdmin {
     bool is_reachable = true;
     bool allows_deletion = true;
     bool needs_another_mechanism = false;
+    bool tells_lost_passwords = false;
+    std::vector<Error> unenforced;  // what the brokers lack of any revocation
     // These plant bugs: they hide from Ballast what it needs to know.
     bool hides_open_resources = false;
     bool hides_replaced_passwords = false;
@@ -101,6 +103,9 @@ class KafkaModel final : public KafkaAdmin {
                                 const std::set<std::string>& listed) override;
     Result<std::map<std::string, coordinator::GroupSettings>> read_groups(
         const std::vector<std::string>& names) override;
+    std::vector<Error> await_revocations(const std::vector<std::string>& /*users*/) override {
+        return unenforced;
+    }
     guard::AclContext acl_context() override;
     Result<bool> has_client_topics() override { return !topics.empty(); }
     // Like Kafka, it decides on each change of a batch separately.

@@ -89,6 +89,48 @@ TEST_F(DeclaredObjects, AKillCostsAtMostOneConsent) {
     }
 }
 
+TEST(ChangeBatches, HoldAHundredDeletionsOfUsers) {
+    std::vector<ApprovedChange> changes;
+    for (int i = 0; i < 150; ++i) {
+        const guard::UserChange change{"user-" + std::to_string(i),
+                                       guard::UserChange::Kind::remove};
+        changes.emplace_back(DeclaredUserChange{
+            guard::approve(change, guard::Consent::to_everything()).value(), {}, {}});
+    }
+    EXPECT_THAT(batch_sizes(changes), ElementsAre(100, 50));
+}
+
+TEST_F(DeclaredObjects, DeletedUsersAreNotDoneWhileABrokerMayAdmitThem) {
+    declare("users: [{name: u}, {name: v}]");
+    kafka_.unenforced = {{ErrorKind::timed_out, "kafka-1 is cut off", ""}};
+    EXPECT_THAT(declare("users: [{name: u, delete: true}, {name: v, delete: true}]"),
+                ElementsAre("deleted user u", "deleted user v"));
+    pass();
+    EXPECT_THAT(report_.waiting, ElementsAre(HasSubstr("cut off")));
+    kafka_.unenforced.clear();
+    pass();
+    EXPECT_THAT(report_.waiting, IsEmpty());
+    EXPECT_THAT(report_.refused, IsEmpty());
+}
+
+TEST_F(DeclaredObjects, AnExternalUserLosesAclsThatWereNeverDeclared) {
+    kafka_.acls = std::set{sim::read_acl("u", "a")};
+    declare("users: [{name: u, authentication: external, delete: true}]");
+    EXPECT_THAT(*kafka_.acls, IsEmpty());
+}
+
+TEST_F(DeclaredObjects, APasswordThatWasDeletedByHandStaysDeleted) {
+    kafka_.tells_lost_passwords = true;
+    kafka_.password_files["u"] = "leaked";
+    declare("users: [{name: u, passwordFile: /u}]");
+    kafka_.logins.clear();
+    EXPECT_THAT(pass(), IsEmpty());
+    EXPECT_THAT(report_.drift, ElementsAre(HasSubstr("ballast user rotate u")));
+    kafka_.password_files["u"] = "new";
+    pass();
+    EXPECT_EQ(kafka_.logins["u"], "new");
+}
+
 TEST_F(DeclaredObjects, OnlyTheRefusedChangesOfABatchLoseTheirOverrides) {
     declare(
         "topics: [{name: b, config: {retention.ms: 10}}, {name: c, config: {retention.ms: 10}}]");
