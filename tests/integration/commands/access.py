@@ -27,6 +27,16 @@ def life_of_a_user(cluster):
     eventually(lambda: not rows("\n".join(cluster.kafka.acls()), "User:owner"))
 
 
+@judges("user forget-revocations")
+def forgotten_revocations(cluster):
+    cluster.ballast("user create former")
+    login = cluster.login("former")
+    cluster.ballast("user delete former --yes")
+    forget = "user forget-revocations --older-than 1s --allow-less-security"
+    eventually(lambda: "forgot 0 " not in cluster.ballast(forget))
+    assert BAD_LOGIN in error_of(cluster.kafka.write, login, "forgotten", ["deleted"])
+
+
 @judges("user list")
 def foreign_user(cluster):
     cluster.kafka.create_user("foreign", "made-with-kafkas-api")

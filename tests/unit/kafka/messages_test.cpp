@@ -21,6 +21,12 @@ std::string body(ApiKey key, std::int16_t version, std::int32_t correlation,
         decode_response_header(key, version, correlation, test::fixture(name)).value());
 }
 
+TEST(ApiVersionsMessage, ReadsTheMetadataOffsetOfAKRaftBroker) {
+    // It has no error, no ranges and no throttle time, and one tagged field: 1, with 8 bytes.
+    const auto answer = "\0\0\1\0\0\0\0"s + "\1\1\10"s + "\0\0\0\0\0\0\1\2"s;
+    EXPECT_EQ(decode_api_versions(3, answer).value().features_epoch, 258);
+}
+
 TEST(ApiVersionsMessage, ReadsBothVersionsOfARealAnswer) {
     const auto v3 =
         decode_api_versions(3, body(ApiKey::api_versions, 3, 1, "api_versions_v3.bin")).value();
