@@ -37,6 +37,7 @@ using Revocations = std::map<std::string, Revocation, std::less<>>;
 // The expiry of an entry for certificates whose lifetime is not known.
 inline constexpr std::chrono::sys_seconds kRevokedForGood{std::chrono::days{100'000}};
 inline constexpr std::size_t kMostRevocations = 5000;
+inline constexpr const char* kRevocationsFull = "REVOCATIONS_FULL";  // an error's code
 // The limit of the text leaves room for merging full lists.
 inline constexpr std::size_t kLargestRevocations = 4 << 20;
 
@@ -49,6 +50,10 @@ Result<void> add_revocation(Revocations& list, std::string_view name, WallTime n
 
 // Makes `list` revoke everything that `other` does, too. Returns whether that changed it.
 bool merge_revocations(Revocations& list, const Revocations& other);
+
+// Makes the entries from before `time` count as expired, and returns how many those are. A merge
+// would bring back what is merely erased, so this adds an entry of its own, which names no user.
+std::size_t forget_revocations(Revocations& list, WallTime time, WallTime now);
 
 // Returns whether any entry had expired.
 bool drop_expired_revocations(Revocations& list, WallTime now);

@@ -1,6 +1,7 @@
 // The KafkaAdmin of a real cluster.
 #pragma once
 
+#include "common/cluster/revocations.hpp"
 #include "coordinator/admin/admin_cluster.hpp"
 #include "coordinator/admin/kafka_admin.hpp"
 
@@ -20,6 +21,7 @@ class ClusterKafka final : public KafkaAdmin {
     void will_describe(std::vector<std::string> topics) override { expected_ = std::move(topics); }
     Result<UserState> read_user(const document::DeclaredUser& user,
                                 const std::set<std::string>& logins) override;
+    std::vector<Error> await_revocations(const std::vector<std::string>& users) override;
     Result<std::map<std::string, coordinator::GroupSettings>> read_groups(
         const std::vector<std::string>& names) override;
     guard::AclContext acl_context() override;
@@ -36,6 +38,7 @@ class ClusterKafka final : public KafkaAdmin {
     TopicClient topics_;
     document::Document document_;                      // read() loads it for the calls about users.
     std::optional<std::set<std::string>> all_logins_;  // on any broker, since read()
+    std::optional<Revocations> revoked_;               // since read()
     std::vector<std::string> expected_;
     std::map<std::string, TopicDescription> described_;
 

@@ -1,7 +1,9 @@
 #include "coordinator/upkeep/revocation_keeper.hpp"
 
+#include <algorithm>
 #include <chrono>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -11,6 +13,7 @@
 #include "common/net/blocking.hpp"
 #include "common/net/pause.hpp"
 #include "coordinator/admin/users/enforcement.hpp"
+#include "coordinator/admin/users/revoked_users.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/health/revocation_proofs.hpp"
 #include "coordinator/state/revocation_file.hpp"
@@ -26,6 +29,9 @@ class RevocationKeeper {
 
     boost::asio::awaitable<void> look() {
         const auto now = parts_.clock.steady();
+        if (now >= next_comparison_) {
+            co_await compare();
+        }
         if (now >= next_read_ || (now >= next_delivery_ && !outdated_nodes().empty())) {
             co_await read();
             if (auto nodes = outdated_nodes(); !nodes.empty()) {
@@ -33,6 +39,7 @@ class RevocationKeeper {
                 co_await read();
             }
         }
+        co_await follow();
         report();
     }
 
@@ -45,23 +52,42 @@ class RevocationKeeper {
     const ClusterFolder& folder_;
     const Administer& administer_;
     std::string digest_;
-    bool is_empty_ = true;
+    std::size_t names_ = 0;
     SteadyTime next_read_;
     SteadyTime next_delivery_;
+    SteadyTime next_comparison_;
+    std::optional<Notice> wrong_clock_;
+    SteadyTime next_follow_;
+    MetadataProgress metadata_;  // since the list last changed
     std::string failure_;
     std::map<std::string, SteadyTime> unenforced_since_;
     std::vector<Notice> notices_;
+
+    boost::asio::awaitable<void> compare() {
+        std::optional<Notice> found;
+        AdminWork work = [&](const AdminCluster& cluster) {
+            found = compare_clocks(cluster);
+            return std::string();
+        };
+        (void)co_await administer_(std::move(work));  // Without an answer, nothing is known.
+        wrong_clock_ = std::move(found);
+        next_comparison_ = parts_.clock.steady() + (wrong_clock_ ? kRetry : kGrace);
+    }
 
     // An entry that has expired makes every node outdated, and the delivery removes it.
     boost::asio::awaitable<void> read() {
         const auto now = parts_.clock.wall();
         const auto found = co_await run_blocking(parts_.disk, [this, now] {
             auto list = read_revocations(folder_);
-            drop_expired_revocations(list, now);
-            return std::pair(revocations_digest(list), list.empty());
+            if (!wrong_clock_) {
+                drop_expired_revocations(list, now);
+            }
+            return std::pair(revocations_digest(list), list.size());
         });
-        digest_ = found.first;
-        is_empty_ = found.second;
+        if (std::exchange(digest_, found.first) != found.first) {
+            metadata_ = {};
+        }
+        names_ = found.second;
         next_read_ = parts_.clock.steady() + kRetry;
     }
 
@@ -94,12 +120,31 @@ class RevocationKeeper {
         next_delivery_ = delivered ? SteadyTime{} : parts_.clock.steady() + kRetry;
     }
 
+    boost::asio::awaitable<void> follow() {
+        const auto proofs = revocation_proofs(parts_.views.view());
+        const auto awaits = [&](const RevocationProof& one) { return metadata_.awaits(one); };
+        if (names_ == 0 || parts_.clock.steady() < next_follow_ ||
+            std::ranges::none_of(proofs, awaits)) {
+            co_return;
+        }
+        AdminWork work = [&](const AdminCluster& cluster) {
+            // A revocation holds this lock from its entry in the list until Kafka has the change.
+            if (metadata_.mark || lock_state(cluster.folder)) {
+                follow_metadata(cluster, proofs, metadata_);
+            }
+            return std::string();
+        };
+        (void)co_await administer_(std::move(work));  // The brokers then stay unproved.
+        next_follow_ = parts_.clock.steady() + kRetry;
+    }
+
     void report() {
         const auto now = parts_.clock.steady();
         auto before = std::exchange(unenforced_since_, {});
         std::vector<Unenforced> lasting;
-        if (!is_empty_) {
-            for (auto& broker : find_unenforced(revocation_proofs(parts_.views.view()), digest_)) {
+        if (names_ > 0) {
+            for (auto& broker :
+                 find_unenforced(revocation_proofs(parts_.views.view()), digest_, metadata_)) {
                 const auto since = before.try_emplace(broker.node, now).first->second;
                 unenforced_since_[broker.node] = since;
                 if (!broker.may_pass || now - since >= kGrace) {
@@ -107,7 +152,13 @@ class RevocationKeeper {
                 }
             }
         }
-        if (auto notices = unenforced_notices(lasting); notices != notices_) {
+        auto notices = unenforced_notices(lasting);
+        for (const auto& other : {wrong_clock_, filling_list_notice(names_)}) {
+            if (other) {
+                notices.push_back(*other);
+            }
+        }
+        if (notices != notices_) {
             notices_ = notices;
             parts_.set_notices(std::move(notices));
         }

@@ -12,7 +12,6 @@
 #include "common/document/checks.hpp"
 #include "common/document/listeners.hpp"
 #include "coordinator/admin/declared/declared_values.hpp"
-#include "coordinator/admin/users/enforcement.hpp"
 #include "coordinator/admin/users/revoked_users.hpp"
 #include "coordinator/admin/users/user_directory.hpp"
 #include "coordinator/admin/users/user_removal.hpp"
@@ -74,38 +73,34 @@ coordinator::Inventory still_declared(const document::Declarations& declared) {
     return kept;
 }
 
-// An external user keeps its password, which is not Ballast's.
-Result<void> remove_declared_user(const AdminCluster& cluster, const document::Document& document,
-                                  const guard::Approved<guard::UserChange>& change,
-                                  bool is_external) {
-    TRY(const auto declared, read_declarations(cluster.folder));
-    UserRemoval removal(cluster, document, change->user);
-    TRY_VOID(removal.read_rights(still_declared(declared)));
-    {
+// The pass waits for the brokers, once for all its batches.
+Outcomes remove_declared_users(const AdminCluster& cluster, const document::Document& document,
+                               const std::vector<DeclaredUserChange>& users) {
+    const auto names =
+        to_vector(users, [](const DeclaredUserChange& one) { return one.user.name; });
+    UserRemoval removal(cluster, document, names);
+    const auto done = [&]() -> Result<void> {
+        TRY(const auto declared, read_declarations(cluster.folder));
+        TRY_VOID(removal.read_rights(still_declared(declared)));
+        TRY_VOID(removal.read_logins());
         TRY(const auto lock, lock_state(cluster.folder));
-        auto steps = removal.steps();
-        steps.exists_elsewhere = true;
-        if (is_external) {
-            TRY_VOID(steps.revoke());
-            TRY_VOID(steps.remove_rights());
-        } else {
-            ClusterIssuer issuer(cluster, {change});
-            TRY_VOID(
-                UserAccounts(users_folder(cluster.folder), {}, issuer).remove(change->user, steps));
-        }
-    }
-    // A broker that cannot enforce it is a finding, which must not fail the file or Helm.
-    constexpr std::chrono::seconds kProofTakes{3};
-    enforce_revocations(cluster, kProofTakes);
-    return removal.refusals().empty()
-               ? Result<void>()
-               : fail(ErrorKind::refused, "it is deleted, but " + join(removal.refusals(), "; "));
+        ClusterIssuer issuer(cluster, to_vector(users, &DeclaredUserChange::change));
+        return UserAccounts(users_folder(cluster.folder), {}, issuer)
+            .remove_all(names, removal.steps());
+    }();
+    return to_vector(names, [&](const std::string& name) -> Result<void> {
+        TRY_VOID(done);
+        const auto left = removal.left_open(name);
+        return left.empty() ? Result<void>()
+                            : fail(ErrorKind::refused, "it is deleted, but " + join(left, "; "),
+                                   "REVOCATION_NOT_ENFORCED");
+    });
 }
 
 // A restore can bring back the files of a deleted user, whose password must not return with it.
 bool may_have_revoked_password(const ClusterFolder& folder, const std::string& user,
-                               const UserState& found) {
-    return found.needs_password && !found.is_in_kafka && read_revocations(folder).contains(user) &&
+                               const UserState& found, ClusterIssuer& issuer) {
+    return found.needs_password && !found.is_in_kafka && issuer.revocations().contains(user) &&
            !read_file(users_folder(folder) / user / kUserPendingPassword);
 }
 
@@ -137,7 +132,7 @@ Result<Issuance> plan_issuance(const AdminCluster& cluster, const document::Docu
         required.mechanisms.clear();
     }
     TRY(auto given, read_given_password(user));
-    if (given.empty() && may_have_revoked_password(cluster.folder, user.name, found)) {
+    if (given.empty() && may_have_revoked_password(cluster.folder, user.name, found, issuer)) {
         given = random_hex(kGeneratedPasswordBytes);
     }
     if (found.needs_certificate) {
@@ -156,8 +151,13 @@ Outcomes issue_declared_users(const AdminCluster& cluster, const document::Docum
         !ready) {
         return Outcomes(users.size(), ready);
     }
+    issuer.keep_revocations();
     std::vector<Issuance> planned;
+    const bool dates =
+        std::ranges::any_of(users, [](const auto& one) { return one.found.needs_certificate; });
+    const auto clock = dates ? check_clock(cluster) : Result<void>();
     auto outcomes = to_vector(users, [&](const DeclaredUserChange& one) -> Result<void> {
+        TRY_VOID(one.found.needs_certificate ? clock : Result<void>());
         TRY(auto issuance, plan_issuance(cluster, document, issuer, one));
         planned.push_back(std::move(issuance));
         return {};
@@ -173,12 +173,16 @@ Outcomes issue_declared_users(const AdminCluster& cluster, const document::Docum
 Result<UserState> read_declared_user(const AdminCluster& cluster,
                                      const document::Document& document,
                                      const document::DeclaredUser& user,
-                                     const std::set<std::string>& logins) {
+                                     const std::set<std::string>& logins,
+                                     const Revocations& revoked) {
     using enum kafka::ScramMechanism;
-    if (user.authentication == document::kExternalUser) {
+    if (user.authentication == document::kExternalUser && !user.is_deleted) {
         return UserState{};
     }
-    TRY(const auto files, read_credential_files(users_folder(cluster.folder) / user.name));
+    CredentialFiles files;
+    if (is_plain_user_name(user.name)) {  // That of an external user need not be a file name.
+        TRY(files, read_credential_files(users_folder(cluster.folder) / user.name));
+    }
     const auto is_in_kafka = [&](kafka::ScramMechanism mechanism) {
         return logins.contains(
             fmt::format("{} SCRAM-SHA-{}", user.name, mechanism == sha_256 ? 256 : 512));
@@ -199,8 +203,7 @@ Result<UserState> read_declared_user(const AdminCluster& cluster,
     TRY(const auto given, read_given_password(user));
     found.needs_certificate = required.certificate && needs_new_certificate(cluster.folder, files);
     // A restore has brought these files back, so the user may have been deleted since.
-    if (required.certificate &&
-        has_revoked_certificate(cluster.folder, read_revocations(cluster.folder), user.name)) {
+    if (required.certificate && has_revoked_certificate(cluster.folder, revoked, user.name)) {
         found.needs_certificate = true;
         found.exists = found.is_in_kafka;
     }
@@ -208,6 +211,8 @@ Result<UserState> read_declared_user(const AdminCluster& cluster,
         const bool is_stored = files.contains(kUserPassword);
         found.needs_password = !is_stored || files.contains(kUserPendingPassword) ||
                                !std::ranges::all_of(required.mechanisms, is_in_kafka);
+        found.has_lost_password =
+            is_stored && !found.is_in_kafka && !files.contains(kUserPendingPassword);
         if (!given.empty()) {
             found.differs_from_file = !is_stored || files.at(kUserPassword) != given + "\n";
             found.file_fingerprint = password_fingerprint(user.name, given);
@@ -223,6 +228,10 @@ Result<UserState> read_declared_user(const AdminCluster& cluster,
 Outcomes validate_declared_users(const AdminCluster& cluster, const document::Document& document,
                                  const std::vector<DeclaredUserChange>& users) {
     Outcomes outcomes(users.size());
+    // A deletion that waits here keeps its consent.
+    continue_batch(users, outcomes, is_removal, [&](const auto& some) {
+        return Outcomes(some.size(), check_clock_for_revocation(cluster, document));
+    });
     continue_batch(users, outcomes, gets_credentials, [&](const auto& some) {
         ClusterIssuer issuer(cluster);
         const auto found = look_up_passwords(issuer, some);
@@ -239,11 +248,9 @@ Outcomes validate_declared_users(const AdminCluster& cluster, const document::Do
 
 Outcomes change_declared_users(const AdminCluster& cluster, const document::Document& document,
                                const std::vector<DeclaredUserChange>& users) {
-    auto outcomes = to_vector(users, [&](const DeclaredUserChange& one) {
-        return is_removal(one)
-                   ? remove_declared_user(cluster, document, one.change,
-                                          one.user.authentication == document::kExternalUser)
-                   : Result<void>();
+    Outcomes outcomes(users.size());
+    continue_batch(users, outcomes, is_removal, [&](const auto& some) {
+        return remove_declared_users(cluster, document, some);
     });
     continue_batch(users, outcomes, gets_credentials,
                    [&](const auto& some) { return issue_declared_users(cluster, document, some); });

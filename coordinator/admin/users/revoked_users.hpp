@@ -2,17 +2,35 @@
 #pragma once
 
 #include <chrono>
+#include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "common/base/clock.hpp"
 #include "common/base/files.hpp"
+#include "common/base/outcomes.hpp"
 #include "common/base/result.hpp"
 #include "common/cluster/revocations.hpp"
 #include "common/document/document.hpp"
 #include "coordinator/admin/admin_cluster.hpp"
+#include "coordinator/plan/health/revocation_proofs.hpp"
 
 namespace ballast {
+
+// Compares the coordinator's clock with the agents'. Those of 0.5.0 do not tell their time.
+std::optional<coordinator::Notice> compare_clocks(const AdminCluster& cluster);
+// Certificates and their revocations are dated by that clock. Errors: refused.
+Result<void> check_clock(const AdminCluster& cluster);
+// The same, unless no listener accepts certificates.
+Result<void> check_clock_for_revocation(const AdminCluster& cluster,
+                                        const document::Document& document);
+
+// Call it before the stored certificate is replaced by `next`. A clock that was ahead has dated
+// certificates that begin later than their successors, and a revocation must cover those too.
+// Errors: io.
+Result<void> keep_latest_certificate(const ClusterFolder& folder, const std::string& user,
+                                     std::string_view next);
 
 // Adds what the nodes hold to the stored list, and returns the whole. It takes lock_state().
 // Errors: io, and those of save_secrets().
@@ -34,6 +52,10 @@ Result<void> revoke_in(Revocations& list, const document::Document& document,
 // save_secrets().
 Result<void> revoke_user(const AdminCluster& cluster, const document::Document& document,
                          const std::string& user, FileCalls& calls = system_files());
+// With one write for all. The outcomes are those of revoke_in().
+Result<Outcomes> revoke_users(const AdminCluster& cluster, const document::Document& document,
+                              const std::vector<std::string>& users,
+                              FileCalls& calls = system_files());
 
 // Brokers refuse the user's certificates whose validity begins at or before this time.
 std::chrono::sys_seconds certificates_revoked_until(const Revocations& list, std::string_view user);

@@ -67,9 +67,20 @@ Result<api::UserChange> change_user(const AdminCluster& cluster, const AdminRequ
         return {};
     }));
     add_effects(answer.warnings.edit(), answer.effects, overrides.warnings());
+    if (const auto lasts = overrides.check_revocations_last(); !lasts && change.revokes) {
+        answer.not_enforced.edit().push_back(lasts.error().message);
+    }
     if (command.has_files) {
         TRY(const auto files, read_credential_files(users_folder(cluster.folder) / change.user));
         TRY(answer.files, api::read<api::UserCredentialFiles>(credential_files_json(files)));
+        const auto valid =
+            tls::validity(files.contains(kUserCertificate) ? files.at(kUserCertificate) : "");
+        if (valid && valid->from > SystemClock().wall()) {
+            answer.warnings.edit().push_back(fmt::format(
+                "the new certificate is valid only from {}, because it must begin after a revoked "
+                "one that a wrong clock has dated; to connect sooner, use another user name",
+                to_rfc3339(valid->from)));
+        }
     }
     return answer;
 }
@@ -85,6 +96,7 @@ Result<RequiredCredentials> issuable_credentials(const AdminCluster& cluster,
                     "pki/ca.key, which is where `ballast nodes prepare` first ran",
                     "CA_KEY_MISSING");
     }
+    TRY_VOID(required.certificate ? check_clock(cluster) : Result<void>());
     return required;
 }
 
@@ -132,11 +144,11 @@ Result<AdminAnswer> serve_user_rotate(const AdminCluster& cluster, const AdminRe
     const auto& name = body.name;
     const bool revokes = *body.revoke;
     TRY(const auto document, cluster.document());
-    UserRemoval removal(cluster, document, name);
+    UserRemoval removal(cluster, document, {name});
     UserCommand command{
         .change = {.user = name, .kind = UserChangeKind::replace, .revokes = revokes},
         .make = [&](UserAccounts& accounts) {
-            return accounts.rotate(name, revokes ? removal.steps().revoke : UserStep());
+            return accounts.rotate(name, revokes ? removal.revocation_for_rotation() : UserStep());
         }};
     TRY(command.required, issuable_credentials(cluster, document));
     command.keeps_password = *body.certificate_only;
@@ -161,7 +173,8 @@ Result<AdminAnswer> serve_user_rotate(const AdminCluster& cluster, const AdminRe
     TRY(auto answer,
         change_user(cluster, request, user_overrides(cluster, UserChangeKind::replace), command));
     if (revokes) {
-        answer.not_enforced = removal.await_enforcement();
+        std::ranges::move(removal.await_enforcement(),
+                          std::back_inserter(answer.not_enforced.edit()));
         if (accepts_foreign_certificates(document)) {
             answer.warnings.edit().push_back(fmt::format(
                 "brokers refuse every certificate of {} that is valid from now or earlier, so get "
@@ -180,7 +193,7 @@ Result<AdminAnswer> plan_user_delete(const AdminCluster& cluster, const AdminReq
     const auto& name = body.name;
     TRY_VOID(check_user_not_declared(cluster.folder, name));
     TRY(const auto document, cluster.document());
-    UserRemoval removal(cluster, document, name);
+    UserRemoval removal(cluster, document, {name});
     TRY_VOID(*body.keep_acls ? Result<void>() : removal.read_rights());
     TRY(const bool is_issued, has_issued_credentials(cluster, document, name));
     if (!is_issued && !removal.steps().exists_elsewhere) {
@@ -216,16 +229,12 @@ Result<AdminAnswer> serve_user_delete(const AdminCluster& cluster, const AdminRe
     TRY(const auto document, cluster.document());
     // It holds the lock that keeps other changes to ACLs away.
     auto overrides = user_overrides(cluster, UserChangeKind::remove);
-    UserRemoval removal(cluster, document, name);
+    UserRemoval removal(cluster, document, {name});
     if (!coordinator::flag(request.http, "keep_acls")) {
         TRY_VOID(removal.read_rights());
     }
     const auto& rights = removal.rights();
-    bool logs_in_elsewhere = false;
-    if (accepts_tickets_or_tokens(document)) {
-        TRY(const bool is_issued, has_issued_credentials(cluster, document, name));
-        logs_in_elsewhere = !is_issued;
-    }
+    TRY_VOID(removal.read_logins());
     overrides.note_change(rights.acls);
     for (const auto& quota : rights.quotas) {
         overrides.note_change(quota);
@@ -236,16 +245,6 @@ Result<AdminAnswer> serve_user_delete(const AdminCluster& cluster, const AdminRe
         .has_files = false};
     TRY(auto answer, change_user(cluster, request, std::move(overrides), command));
     auto left = removal.await_enforcement();
-    if (const auto known = ClusterIssuer(cluster).mechanisms(name); known && !known->empty()) {
-        left.emplace_back(
-            "a broker that is behind with the metadata still accepts the password; see `ballast "
-            "health`");
-    }
-    if (logs_in_elsewhere) {
-        left.emplace_back(
-            "a Kerberos or OAuth login of this name works again after its connections are closed, "
-            "unless the account is disabled where it was issued");
-    }
     const auto removed =
         rights.empty() ? ""
                        : fmt::format(", with {} and {}", counted(rights.acls.removed.size(), "ACL"),
@@ -256,6 +255,36 @@ Result<AdminAnswer> serve_user_delete(const AdminCluster& cluster, const AdminRe
     std::ranges::move(removal_warnings(name, rights, document),
                       std::back_inserter(answer.warnings.edit()));
     return AdminAnswer{api::write(answer), "deleted user " + name + removed};
+}
+
+// The revocation keeper takes the shorter list to the nodes.
+Result<AdminAnswer> serve_forget_revocations(const AdminCluster& cluster,
+                                             const AdminRequest& request) {
+    TRY(const auto body, api::read_request<api::ForgetRevocationsRequest>(request.body));
+    TRY(const auto consent, consent_of(request));
+    TRY_VOID(check_clock(cluster));
+    TRY(const auto lock, lock_state(cluster.folder));
+    auto list = read_revocations(cluster.folder);
+    const auto now = SystemClock().wall();
+    const auto time = now - std::chrono::seconds{body.older_than_seconds};
+    const auto count = forget_revocations(list, time, now);
+    const auto answer = api::write(api::ForgottenRevocations{static_cast<std::int64_t>(count)});
+    if (count == 0) {
+        return AdminAnswer{answer};
+    }
+    const auto what =
+        fmt::format("{} from before {}", counted(count, "revocation"), to_rfc3339(time));
+    TRY_VOID(guard::check_consent(
+        {{.kind = guard::EffectKind::weakens_security,
+          .object = "the list of revoked users",
+          .message = fmt::format("this forgets {}; the revoked certificates work again, unless "
+                                 "they have expired or their CA has been replaced",
+                                 what)}},
+        consent));
+    drop_expired_revocations(list, now);
+    TRY_VOID(write_revocations(cluster.folder, list));
+    TRY_VOID(cluster.save_secrets());
+    return AdminAnswer{answer, "forgot " + what};
 }
 
 }  // namespace ballast

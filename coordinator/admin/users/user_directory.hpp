@@ -7,6 +7,7 @@
 #include <map>
 #include <string>
 
+#include "common/cluster/revocations.hpp"
 #include "coordinator/admin/admin_cluster.hpp"
 #include "coordinator/credentials/user_accounts.hpp"
 #include "coordinator/guard/guard.hpp"
@@ -38,12 +39,16 @@ class ClusterIssuer : public CredentialIssuer {
 
     // Answers the next call of mechanisms() for each of these users with one request.
     Result<void> look_up(const std::vector<std::string>& users);
+    // From now on, the list is not read again. The caller holds lock_state(), and revokes nothing.
+    void keep_revocations();
+    const Revocations& revocations();
     Result<std::vector<kafka::ScramMechanism>> mechanisms(const std::string& user) override;
     Outcomes set_passwords(kafka::ScramMechanism mechanism,
                            std::vector<kafka::ScramPassword> passwords) override;
     // A controller that has lost the credential would crash on its deletion, and at each start
     // after it. So this first gives every node a credential whose password nobody knows.
-    Result<void> delete_password(const std::string& user, kafka::ScramMechanism mechanism) override;
+    Result<void> delete_passwords(const std::vector<std::string>& users,
+                                  kafka::ScramMechanism mechanism) override;
     Result<tls::Credentials> issue_certificate(const std::string& user) override;
     bool is_certificate_revoked(const std::string& user) override;
     Result<void> save() override { return cluster_.save_secrets(); }
@@ -52,9 +57,9 @@ class ClusterIssuer : public CredentialIssuer {
     const AdminCluster& cluster_;
     std::vector<guard::Approved<guard::UserChange>> approvals_;
     std::map<std::string, std::vector<kafka::ScramMechanism>> looked_up_;
+    Revocations revocations_;
+    bool keeps_revocations_ = false;
 
-    Result<void> send_removal(const std::string& user, kafka::ScramMechanism mechanism,
-                              std::string_view password);
     void await_brokers(const std::vector<std::string>& users, kafka::ScramMechanism mechanism,
                        bool exists);
 };

@@ -14,6 +14,7 @@
 
 #include "common/tls/authority.hpp"
 #include "common/tls/handles.hpp"
+#include "coordinator/admin/declared/declared_users.hpp"
 #include "coordinator/admin/users/user_removal.hpp"
 #include "coordinator/guard/acl_words.hpp"
 #include "coordinator/guard/user_rights.hpp"
@@ -222,9 +223,82 @@ TEST_F(RevokedUsers, TheSubjectThatBallastIssuesCountsAsTheUser) {
 
 TEST_F(RevokedUsers, ADeletionClaimsNothingThatAnotherIssuerDecides) {
     document_.security.certificates = "/etc/kafka/certificates";
-    EXPECT_TRUE(UserRemoval(cluster_, document_, "ann").steps().exists_elsewhere);
-    EXPECT_FALSE(UserRemoval(cluster_, document_, "User:ann").steps().exists_elsewhere);
+    EXPECT_TRUE(UserRemoval(cluster_, document_, {"ann"}).steps().exists_elsewhere);
+    EXPECT_FALSE(UserRemoval(cluster_, document_, {"User:ann"}).steps().exists_elsewhere);
     EXPECT_THAT(removal_warnings("ann", {}, document_), ElementsAre(HasSubstr("renewal")));
+}
+
+TEST_F(RevokedUsers, ThePasswordOfAnExternalUserCountsForItsDeletion) {
+    document::DeclaredUser user{.name = "legacy"};
+    user.authentication = document::kExternalUser;
+    const std::set<std::string> logins{"legacy SCRAM-SHA-512"};
+    EXPECT_FALSE(read_declared_user(cluster_, document_, user, logins, {})->exists);
+    user.is_deleted = true;
+    EXPECT_TRUE(read_declared_user(cluster_, document_, user, logins, {})->exists);
+}
+
+TEST_F(RevokedUsers, AConfirmedPasswordThatKafkaLacksIsLost) {
+    document_.kafka.listeners = {{"passwords", 9094, "internal", "", true, "scram-sha-512"}};
+    const auto is_lost = [&](const std::set<std::string>& logins) {
+        return read_declared_user(cluster_, document_, {.name = "ann"}, logins, {})
+            .value()
+            .has_lost_password;
+    };
+    EXPECT_FALSE(is_lost({}));
+    ASSERT_TRUE(store_private_file(root_.path() / "users/ann/password", "secret\n"));
+    EXPECT_TRUE(is_lost({}));
+    EXPECT_FALSE(is_lost({"ann SCRAM-SHA-512"}));
+    ASSERT_TRUE(store_private_file(root_.path() / "users/ann/password.pending", "next\n"));
+    EXPECT_FALSE(is_lost({}));
+}
+
+TEST_F(RevokedUsers, ABatchSavesTheListOnce) {
+    int saves = 0;
+    cluster_.save_secrets = [&] {
+        ++saves;
+        return Result<void>();
+    };
+    ASSERT_TRUE(UserRemoval(cluster_, document_, {"a", "b", "c"}).steps().revoke());
+    EXPECT_EQ(read_revocations(cluster_.folder).size(), 3U);
+    EXPECT_EQ(saves, 1);
+}
+
+TEST_F(RevokedUsers, AReplacedCertificateFromAClockThatWasAheadIsRevokedToo) {
+    const auto file = root_.path() / "users/ann/client.crt";
+    const auto later =
+        std::chrono::floor<std::chrono::seconds>(SystemClock().wall()) + std::chrono::hours{5};
+    const auto ahead = authority_.issue({.name = "ann", .begins_after = later})->certificate;
+    ASSERT_TRUE(store_private_file(file, ahead));
+    for (int rotation = 0; rotation < 2; ++rotation) {
+        const auto next = issue();
+        ASSERT_TRUE(keep_latest_certificate(cluster_.folder, "ann", next));
+        ASSERT_TRUE(store_private_file(file, next));
+    }
+    ASSERT_TRUE(revoke_user(cluster_, document_, "ann"));
+    list_ = read_revocations(cluster_.folder);
+    EXPECT_TRUE(is_refused(ahead));
+}
+
+TEST_F(RevokedUsers, ForgettingMakesRoomAlthoughTheNodesHaveTheFullList) {
+    const auto now = SystemClock().wall();
+    ASSERT_TRUE(add_revocation(list_, "recent", now, {}, kRevokedForGood));
+    while (list_.size() < kMostRevocations) {
+        ASSERT_TRUE(add_revocation(list_, std::to_string(list_.size()),
+                                   now - std::chrono::days{500}, {}, kRevokedForGood));
+    }
+    ASSERT_TRUE(write_revocations(cluster_.folder, list_));
+    UserRemoval removal(cluster_, document_, {"ann"});
+    EXPECT_THAT(removal.steps().revoke().error().message, HasSubstr("forget-revocations"));
+
+    auto own = list_;
+    EXPECT_EQ(forget_revocations(own, now - std::chrono::days{400}, now), kMostRevocations - 1);
+    ASSERT_TRUE(write_revocations(cluster_.folder, own));
+    ASSERT_TRUE(absorb_revocations(cluster_, list_, true));
+    ASSERT_TRUE(removal.steps().revoke());
+    EXPECT_THAT(read_revocations(cluster_.folder),
+                ElementsAre(testing::Key("(forgotten before)"), testing::Key("ann"),
+                            testing::Key("recent")));
+    EXPECT_FALSE(revoke_user(cluster_, document_, "(forgotten before)"));
 }
 
 }  // namespace
