@@ -63,12 +63,19 @@ std::vector<Notice> notices_of(const DeclarationReport& report) {
              .degrades = !report.done.empty()});
         return notices;
     }
-    if (!report.refused.empty()) {
-        notices.push_back(
-            {.code = "DECLARATION_REFUSED",
-             .message = "some declarations are refused: " + summary_of(report.refused),
-             .next_step = "correct or confirm them in cluster.yaml or in your values",
-             .outlook = Notice::Outlook::refused});
+    auto refused = report.refused;
+    // It has no outlook, because it must not hold up a rollback to values without a new user.
+    if (std::erase(refused, report.dropped_users) > 0) {
+        notices.push_back({.code = "USER_NOT_DECLARED",
+                           .message = report.dropped_users,
+                           .next_step = "delete them, keep them unmanaged, or declare them again",
+                           .degrades = true});
+    }
+    if (!refused.empty()) {
+        notices.push_back({.code = "DECLARATION_REFUSED",
+                           .message = "some declarations are refused: " + summary_of(refused),
+                           .next_step = "correct or confirm them in cluster.yaml or in your values",
+                           .outlook = Notice::Outlook::refused});
     }
     if (!report.waiting.empty()) {
         notices.push_back(pending_notice(summary_of(report.waiting), Notice::Outlook::retried));

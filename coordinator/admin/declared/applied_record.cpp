@@ -120,6 +120,7 @@ void members(auto& json, AppliedRecord& record) {
     json.required("objects",
                   agent_api::Converted{record.objects, store, coordinator::inventory_from_json});
     json("deleted", record.deleted);
+    json.if_any("users", record.users);
     json.required("digest", record.digest);
     json.required("previous_digest", record.previous_digest);
     json.required("gap", record.gap);

@@ -40,6 +40,9 @@ struct AppliedRecord {
     coordinator::Inventory objects;
     // The finished deletions whose marks are still declared: "topic orders", "user billing".
     std::set<std::string> deleted;
+    // The declared users. One that a file leaves out stays until its access has ended, or a file
+    // has confirmed that it keeps it.
+    std::set<std::string> users = {};
 
     // The digests of the declarations that the record belongs to, and of the ones before.
     std::string digest = {};

@@ -8,6 +8,7 @@
 #include "coordinator/admin/declared/access_steps.hpp"
 #include "coordinator/admin/declared/declaration_review.hpp"
 #include "coordinator/admin/declared/declared_values.hpp"
+#include "coordinator/admin/declared/dropped_users.hpp"
 #include "coordinator/admin/declared/group_steps.hpp"
 #include "coordinator/admin/declared/overrides.hpp"
 #include "coordinator/admin/declared/revocations.hpp"
@@ -25,7 +26,8 @@ ReadScope scope_of(const document::Declarations& declared, const AppliedRecord& 
     const auto& applied = record.objects.acls;
     ReadScope scope{.topics = {},
                     .has_access = !declared.users.empty() || !declared.acls.empty() ||
-                                  !declared.quotas.empty() || (applied && !applied->empty())};
+                                  !declared.quotas.empty() || !record.users.empty() ||
+                                  (applied && !applied->empty())};
     std::ranges::transform(declared.topics, std::back_inserter(scope.topics), &DeclaredTopic::name);
     return scope;
 }
@@ -212,7 +214,16 @@ class DeclarationPass {
         }
         std::erase_if(record_.objects.topics,
                       [&](const auto& topic) { return !kept.contains(topic.first); });
+        // This comes first, because the next call spends the file's codes.
+        if (!report_.is_outdated) {
+            const auto dropped = read_dropped_users(kafka_, record_, declared, present_.inventory);
+            report_.dropped_users = settle_dropped_users(record_, declared, dropped, is_new_file_);
+        }
         plan_access_steps(steps_, declared, present_.inventory, circumstances);
+        remember_users(record_, declared);
+        if (!report_.dropped_users.empty()) {
+            report_.refused.push_back(report_.dropped_users);
+        }
         if (record_.standing == Standing::resuming) {
             record_.standing = Standing::current;
         }

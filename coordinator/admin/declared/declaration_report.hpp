@@ -16,7 +16,8 @@ struct DeclarationReport {
     std::vector<std::string> waiting;  // for the next pass
     std::vector<std::string> drift;    // made by hand, and left as it is
     std::vector<std::string> overrides;
-    guard::Effects effects;  // of `done` and `reassignments`
+    std::string dropped_users = {};  // the line of `refused` about users that were left out
+    guard::Effects effects;          // of `done` and `reassignments`
     std::vector<guard::Approved<guard::ReplicationChange>> reassignments;
     std::size_t changed_entries = 0;  // of a file that was applied
     bool is_compared = false;         // Kafka could be read.

@@ -7,6 +7,7 @@
 #include "common/base/bytes.hpp"
 #include "common/document/document.hpp"
 #include "coordinator/admin/declared/declared_values.hpp"
+#include "coordinator/admin/declared/dropped_users.hpp"
 #include "coordinator/guard/effect.hpp"
 #include "coordinator/state/declarations_file.hpp"
 #include "coordinator/store/records.hpp"
@@ -121,6 +122,9 @@ bool DeclaredState::is_current() const {
 }
 
 void DeclaredState::accept(document::Declarations wanted, WallTime now) {
+    if (is_current()) {  // No pass may have seen them.
+        remember_users(record, *declared);
+    }
     record.previous_digest = std::exchange(record.digest, digest_of(wanted));
     const bool is_repeated = declared && record.previous_digest == record.digest &&
                              record.standing == Standing::current && has_file_;
@@ -151,7 +155,8 @@ void DeclaredState::accept(document::Declarations wanted, WallTime now) {
 
 // The time makes the coordinator notice a file that is applied again.
 void DeclaredState::touch(WallTime now) {
-    if (declared && (has_file_ || !declared->empty() || !declared->confirm_access.empty())) {
+    if (declared && (has_file_ || !declared->empty() || !declared->confirm_access.empty() ||
+                     !record.users.empty())) {
         unsaved_file_ = fmt::format("{} Applied at {}.\n{}", kRecordedDeclarations,
                                     to_rfc3339(now, true), document::to_yaml(*declared));
     }

@@ -57,7 +57,7 @@ Result<void> check_no_declaration_left(const Json::Value& health) {
     for (const auto& finding : health["findings"]) {
         const auto code = finding["code"].asString();
         // Outdated declarations are only information if Kafka matches them.
-        if (code == "DECLARATION_REFUSED" ||
+        if (code == "DECLARATION_REFUSED" || code == "USER_NOT_DECLARED" ||
             (code == "DECLARATIONS_OUTDATED" && finding["severity"] != "info")) {
             return fail(ErrorKind::refused,
                         finding["message"].asString() + "; " + finding["next_step"].asString(),

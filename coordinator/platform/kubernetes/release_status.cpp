@@ -36,6 +36,14 @@ net::awaitable<Result<void>> ReleaseStatus::report(ReleaseVerdict verdict, std::
     if (verdict.patience.count() > 0 && now - since_ >= verdict.patience) {
         verdict.state = ReleaseState::failed;
     }
+    if (!verdict.hook_refusal.empty()) {
+        CO_TRY_VOID(co_await take_announcement());
+        if (has_hook_) {
+            const bool has_failed =
+                std::exchange(verdict.state, ReleaseState::failed) == ReleaseState::failed;
+            verdict.message = (has_failed ? verdict.message + "\n" : "") + verdict.hook_refusal;
+        }
+    }
     const bool is_settled =
         verdict.state != ReleaseState::checking && verdict.state != ReleaseState::progressing;
     if (is_settled) {

@@ -68,15 +68,7 @@ std::optional<ReleaseVerdict> judge_nodes(const ClusterView& view) {
                               : sentence_of(*pending)};
 }
 
-}  // namespace
-
-std::string_view to_string(ReleaseState state) {
-    constexpr std::array<std::string_view, 5> kStateNames{"checking", "progressing", "applied",
-                                                          "scheduled", "failed"};
-    return kStateNames.at(std::to_underlying(state));
-}
-
-ReleaseVerdict judge_release(const ReleaseFacts& facts) {
+ReleaseVerdict judge_progress(const ReleaseFacts& facts) {
     const auto& notices = facts.view.notices;
     const auto first = [&](Outlook outlook) {
         const auto found = std::ranges::find(notices, outlook, &Notice::outlook);
@@ -131,6 +123,24 @@ ReleaseVerdict judge_release(const ReleaseFacts& facts) {
             notice.code == "USER_SECRET_NOT_DELIVERED") {
             verdict.message += "\nnote: " + sentence_of(notice);
         }
+    }
+    return verdict;
+}
+
+}  // namespace
+
+std::string_view to_string(ReleaseState state) {
+    constexpr std::array<std::string_view, 5> kStateNames{"checking", "progressing", "applied",
+                                                          "scheduled", "failed"};
+    return kStateNames.at(std::to_underlying(state));
+}
+
+ReleaseVerdict judge_release(const ReleaseFacts& facts) {
+    auto verdict = judge_progress(facts);
+    const auto& notices = facts.view.notices;
+    if (const auto dropped = std::ranges::find(notices, "USER_NOT_DECLARED", &Notice::code);
+        dropped != notices.end()) {
+        verdict.hook_refusal = dropped->message;
     }
     return verdict;
 }

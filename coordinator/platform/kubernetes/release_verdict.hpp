@@ -26,6 +26,8 @@ struct ReleaseVerdict {
     std::string message;
     // The release has failed if the same message stands for so long. 0: it may stand for ever.
     std::chrono::seconds patience{0};
+    // An installation or upgrade fails with this text. A rollback, which has no hook, does not.
+    std::string hook_refusal = {};
 };
 
 struct ReleaseFacts {

@@ -113,6 +113,25 @@ TEST_F(ReleaseObjects, AFailureMakesThePodReadyOnlyIfAHookWillReportIt) {
               ErrorKind::timed_out);
 }
 
+TEST_F(ReleaseObjects, ADroppedUserFailsAnUpgradeButNotARollback) {
+    ClusterView view;
+    view.notices = {{.code = "USER_NOT_DECLARED", .message = "shop still has access"}};
+    for (const bool has_hook : {false, true}) {
+        if (has_hook) {
+            Json::Value hook;
+            hook["data"]["checksum"] = "sum";
+            server_.put("configmaps/demo-hook", hook);
+        }
+        auto reporter = status();
+        ASSERT_TRUE(
+            run_here(reporter.report(judge_release({.view = view, .is_born = true}), "1", {})));
+        EXPECT_TRUE(reporter.is_ready());
+        const auto data = server_.object("configmaps/demo-status")["data"];
+        EXPECT_EQ(data["state"].asString(), has_hook ? "failed" : "applied");
+        EXPECT_EQ(data["message"].asString().contains("shop"), has_hook);
+    }
+}
+
 TEST_F(ReleaseObjects, ARefusalThatIsRetriedFailsTheReleaseOnlyWhenItLasts) {
     const std::chrono::seconds patience{60};
     auto reporter = status();
