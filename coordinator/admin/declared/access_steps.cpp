@@ -177,7 +177,10 @@ class AccessPlanner {
         if (sets_password) {
             step = found.exists ? step_for(subject, "set the password of", "set the password of")
                                 : step_for(subject, "create", "created");
-            step.record = [&record = record_, user, path, discarded] {
+            step.record = [&record = record_, user, path, discarded, is_new = !found.exists] {
+                if (is_new) {
+                    record.add_created(path);
+                }
                 record.doubted_users.erase(user.name);
                 std::erase(record.removed, path);
                 if (!discarded.empty()) {

@@ -67,6 +67,12 @@ auto as_word_lists(std::map<std::string, kafka::Acl>& acls) {
 
 }  // namespace
 
+void AppliedRecord::add_created(const std::string& path) {
+    if (!gap.empty()) {
+        newer_than_gap.insert(path);
+    }
+}
+
 void AppliedRecord::add_removed(const std::string& name) {
     constexpr std::size_t kMostRemoved = 10'000;
     std::erase(removed, name);
@@ -124,6 +130,7 @@ void members(auto& json, AppliedRecord& record) {
     json.required("digest", record.digest);
     json.required("previous_digest", record.previous_digest);
     json.required("gap", record.gap);
+    json.if_any("newer_than_gap", record.newer_than_gap);
     json.required("standing", agent_api::one_of(record.standing, kStandings, Standing::outdated));
     json.required("accepts_marks_until", record.accepts_marks_until);
     json("removed", record.removed);

@@ -51,6 +51,8 @@ struct AppliedRecord {
     // A random value, which is replaced whenever a part of the history may have been lost. It is
     // empty while the record is intact.
     std::string gap = {};
+    // The paths of the declared topics and users that a pass has created since then.
+    std::set<std::string> newer_than_gap = {};
     // The Unix time until which the next pass accepts the marks of a newly applied file.
     std::int64_t accepts_marks_until = 0;
     std::set<std::string> marks = {};  // Those that no longer count.
@@ -72,6 +74,7 @@ struct AppliedRecord {
     // No file has confirmed its grants since entries were dropped or the last gap began.
     bool doubts_grants = false;
 
+    void add_created(const std::string& path);
     void add_removed(const std::string& name);
     void add_removed(const kafka::Acl& acl);
     void forget_removed(const std::set<std::string>& names);

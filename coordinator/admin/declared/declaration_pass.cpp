@@ -262,6 +262,7 @@ class DeclarationPass {
         auto step = step_for("topic " + topic.name, "create", "created");
 
         step.record = [this, topic] {
+            record_.add_created(topic_path(topic.name));
             record_.objects.topics[topic.name] = {.partitions = std::max(1, topic.partitions),
                                                   .replicas = std::max(1, topic.replicas),
                                                   .config = topic.config};

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "common/base/bytes.hpp"
+#include "common/base/collect.hpp"
 #include "common/document/document.hpp"
 #include "coordinator/admin/declared/declared_values.hpp"
 #include "coordinator/admin/declared/dropped_users.hpp"
@@ -81,6 +82,7 @@ void DeclaredState::distrust() {
     constexpr std::size_t kGapBytes = 8;
     record.standing = Standing::outdated;
     record.gap = random_hex(kGapBytes);
+    record.newer_than_gap.clear();
     record.consents.clear();
     record.doubts_grants = true;
     record.accepts_marks_until = 0;
@@ -146,6 +148,11 @@ void DeclaredState::accept(document::Declarations wanted, WallTime now) {
     std::erase_if(record.deleted, [&](const std::string& object) {
         return !marks.contains(deletion_mark(object));
     });
+    if (!record.newer_than_gap.empty()) {
+        auto paths = to_set(wanted.topics, [](const auto& one) { return topic_path(one.name); });
+        paths.merge(to_set(wanted.users, [](const auto& one) { return user_path(one.name); }));
+        std::erase_if(record.newer_than_gap, [&](const auto& one) { return !paths.contains(one); });
+    }
     end_outdated_overrides(record, wanted);
     declared = std::move(wanted);
     if (!is_repeated) {

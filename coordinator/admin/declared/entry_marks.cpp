@@ -48,7 +48,7 @@ std::string EntryMarks::why_plain_mark_fails(const std::string& mark, bool was_a
     if (was_applied || record_.marks.contains(mark)) {
         return "was applied before, and counts only once";
     }
-    if (!record_.gap.empty()) {
+    if (!record_.gap.empty() && !record_.newer_than_gap.contains(path_)) {
         return "may have been applied before the coordinator's record was restored or lost";
     }
     return is_new_file_ || !marks_.contains(mark)

@@ -15,6 +15,39 @@ struct File {
     std::shared_ptr<Intent> access = {};  // of `confirmAccess`
 };
 
+inline void write_mark(File& file, const std::string& object, const std::string& key) {
+    file.intents[object + key] = std::make_shared<Intent>(Intent{object, key});
+}
+
+inline void clear_marks(File& file, const std::string& object) {
+    std::erase_if(file.intents, [&](const auto& one) { return one.second->object == object; });
+}
+
+// What a lost record knew. Its marks may count once more, but only for objects that are newer.
+struct LostHistory {
+    std::set<std::shared_ptr<Intent>> intents;
+    int last_topic = 0;
+    TextMap logins;
+
+    void note_loss(const std::vector<File>& files, const KafkaModel& kafka) {
+        for (const auto& file : files) {
+            for (const auto& [name, intent] : file.intents) {
+                intents.insert(intent);
+            }
+        }
+        for (const auto& [name, topic] : kafka.topics) {
+            last_topic = std::max(last_topic, topic.id);
+        }
+        logins = kafka.logins;
+    }
+    bool counts_again(const std::shared_ptr<Intent>& intent, const KafkaModel& kafka) const {
+        const auto topic = kafka.topics.find(intent->object);
+        return intents.contains(intent) &&
+               (topic == kafka.topics.end() ? !logins.contains(intent->object)
+                                            : topic->second.id > last_topic);
+    }
+};
+
 inline bool declares_user(const Declarations& declared, const std::string& name) {
     return std::ranges::any_of(
         declared.users, [&](const auto& user) { return user.name == name && !user.is_deleted; });

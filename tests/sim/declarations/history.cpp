@@ -77,6 +77,7 @@ class History {
     bool has_yes_ = false;
     std::map<std::string, std::shared_ptr<Intent>> consents_;  // by the state that they replace
     AccessJudge access_{kafka_};
+    LostHistory lost_;
     std::set<std::string> emergencies_;  // the states that only an operator may end
 
     bool one_in(unsigned count) { return random_() % count == 0; }
@@ -146,6 +147,7 @@ class History {
             return;
         }
         check(is_command_ || !right.starts_with("user ") || use_consent(right), "locked out");
+        std::erase_if(lost_.logins, [&](const auto& one) { return right == "user " + one.first; });
         access_.revoked[right] = false;
         ++outcome_.revocations;
     }
@@ -158,7 +160,8 @@ class History {
             access_.may_forget = true;
         }
         for (const auto& [name, intent] : file.intents) {
-            if (intent->is_fresh && (intent->only.empty() || intent->only == state_of(*intent))) {
+            if ((intent->is_fresh && (intent->only.empty() || intent->only == state_of(*intent))) ||
+                lost_.counts_again(intent, kafka_)) {
                 consents_[state_of(*intent)] = intent;
             }
             intent->is_fresh = intent->is_fresh && !is_undisturbed();
@@ -221,14 +224,6 @@ class History {
         return one_in(3) ? any<std::string>({"1000 ", "+1000", "\t01000\n", "1000\x1f", "10\uff10",
                                              " -1", "7x", "1e3"})
                          : any<std::string>({"100", "1000", "10000", "-1"});
-    }
-
-    static void write_mark(File& file, const std::string& object, const std::string& key) {
-        file.intents[object + key] = std::make_shared<Intent>(Intent{object, key});
-    }
-
-    static void clear_marks(File& file, const std::string& object) {
-        std::erase_if(file.intents, [&](const auto& one) { return one.second->object == object; });
     }
 
     void edit_topic() {
@@ -461,6 +456,7 @@ class History {
                 files.record = present.record ? present.record : files.record;
             }
         }
+        lost_.note_loss(files_, kafka_);
         consents_.clear();
         submitted_.reset();
         access_.lose_record();

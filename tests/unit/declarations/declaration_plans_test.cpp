@@ -372,6 +372,18 @@ TEST_F(DeclaredObjects, RestoredOnesAreOnlyComparedUntilAFileIsApplied) {
     EXPECT_THAT(report_.refused, ElementsAre(HasSubstr("restored or lost")));
 }
 
+TEST_F(DeclaredObjects, ThoseThatAreNewerThanARestoreNeedNoCode) {
+    declare("topics: [{name: a}]");
+    kafka_.files.was_restored = true;
+    declare_and_confirm("topics: [{name: a}, {name: b}, {name: c}]\nusers: [{name: u}]");
+    EXPECT_THAT(declare("topics: [{name: a, delete: true}, {name: b, delete: true}, {name: c}]\n"
+                        "users: [{name: u, delete: true}]"),
+                ElementsAre("deleted topic b", "deleted user u"));
+    EXPECT_THAT(report_.refused, ElementsAre(HasSubstr("restored or lost")));
+    kafka_.files.was_restored = true;
+    EXPECT_THAT(declare("topics: [{name: c, delete: true}]"), IsEmpty());
+}
+
 TEST_F(DeclaredObjects, ThoseOfAHostBundleApplyOnlyToANewCluster) {
     kafka_.files = {.declarations = "topics: [{name: a}, {name: b}]"};
     pass();
