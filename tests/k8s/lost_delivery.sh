@@ -18,6 +18,7 @@ lost_delivery() {
   check "and filled" says . delivered_password
   before=$(delivered_password)
   check "its entry is removed" helm_waits upgrade
+  check "health warns that its password still works" health_tells PASSWORD_NOT_REPLACED
   check "the credentials are revoked" ballast user rotate billing --revoke
   check "the list of revocations outlives the pod" prints ' billing$' secret_value demo-ca 'pki\.revocations\.txt'
   check "Helm rolls back" in_node helm rollback demo

@@ -18,6 +18,7 @@ namespace {
 struct DeliveryHistory {
     std::int64_t losses = 0;
     bool is_lost = false;
+    std::optional<std::int64_t> exposed = {};  // the number in "lost@NUMBER"
 };
 
 // By "NAMESPACE USER": another Secret in the same namespace has the same readers.
@@ -26,9 +27,11 @@ std::map<std::string, DeliveryHistory> parse_delivery_record(std::string_view re
     std::map<std::string, DeliveryHistory> known;
     for (const auto line : split(record, '\n')) {
         if (const auto words = split(line, ' '); words.size() == 4) {
+            const auto state = split(words[3], '@');
             known[fmt::format("{} {}", words[0], words[1])] = {
                 .losses = std::min(parse_integer(words[2]).value_or(0), kMostLosses),
-                .is_lost = words[3] != "delivered"};
+                .is_lost = words[3] != "delivered",
+                .exposed = state.size() == 2 ? parse_integer(state[1]) : std::nullopt};
         }
     }
     return known;
@@ -38,7 +41,8 @@ std::map<std::string, DeliveryHistory> parse_delivery_record(std::string_view re
 
 DeliveryDecision decide_deliveries(std::string_view record, std::string_view salt,
                                    const std::vector<SecretDelivery>& wanted,
-                                   const document::Declarations& declared) {
+                                   const document::Declarations& declared,
+                                   const RevocationNumbers& users) {
     constexpr std::size_t kDigits = 10;
     auto known = parse_delivery_record(record);
     DeliveryDecision decision;
@@ -69,12 +73,28 @@ DeliveryDecision decide_deliveries(std::string_view record, std::string_view sal
             decision.allowed.push_back(delivery);
         }
     }
+    std::vector<std::string> exposed;
     for (auto& [key, history] : known) {
+        const auto user = users.find(key.substr(key.find(' ') + 1));
+        const auto number = user == users.end() ? std::nullopt : std::optional(user->second);
         if (!listed.contains(key) && !history.is_lost) {
-            history = {.losses = history.losses + 1, .is_lost = true};
+            history = {.losses = history.losses + 1, .is_lost = true, .exposed = number};
         }
-        decision.record +=
-            fmt::format("{} {} {}\n", key, history.losses, history.is_lost ? "lost" : "delivered");
+        std::string state = history.is_lost ? "lost" : "delivered";
+        if (history.is_lost && number && history.exposed && *number <= *history.exposed) {
+            state += fmt::format("@{}", *history.exposed);
+            exposed.push_back(fmt::format("user {} in the namespace {}", user->first,
+                                          key.substr(0, key.find(' '))));
+        }
+        decision.record += fmt::format("{} {} {}\n", key, history.losses, state);
+    }
+    if (!exposed.empty()) {
+        decision.exposure =
+            Notice{.code = "PASSWORD_NOT_REPLACED",
+                   .message = "the credentials in these withdrawn Secrets still work: " +
+                              join(exposed, ", "),
+                   .next_step = "run `ballast user rotate NAME --revoke` for each user",
+                   .degrades = true};
     }
     if (!refused.empty()) {
         decision.refusal = Notice{

@@ -7,28 +7,56 @@
 #include <optional>
 #include <utility>
 
+#include "common/net/blocking.hpp"
 #include "common/net/run_here.hpp"
+#include "coordinator/credentials/user_accounts.hpp"
 #include "coordinator/platform/kubernetes/advertised_addresses.hpp"
 #include "coordinator/platform/kubernetes/broker_services.hpp"
 #include "coordinator/platform/kubernetes/kept_objects.hpp"
 #include "coordinator/platform/kubernetes/new_objects.hpp"
 #include "coordinator/platform/kubernetes/pod_keeper.hpp"
+#include "coordinator/state/revocation_file.hpp"
 
 namespace ballast::coordinator {
 
 namespace net = boost::asio;
 
-net::awaitable<Result<DeliveryDecision>> ReleaseKeeper::record_deliveries(
-    const ChartReader& chart) {
+namespace {
+
+Result<RevocationNumbers> read_revocation_numbers(const ClusterFolder& folder) {
+    const auto revocations = read_revocations(folder);
+    RevocationNumbers numbers;
+    std::error_code error;
+    for (const auto& entry : std::filesystem::directory_iterator(users_folder(folder), error)) {
+        const auto name = entry.path().filename().string();
+        if (const auto files = read_credential_files(entry.path()); !files || !files->empty()) {
+            numbers[name] = revocations.contains(name) ? revocations.at(name).number : 0;
+        }
+    }
+    if (error && error != std::errc::no_such_file_or_directory) {
+        return std::unexpected(system_error("cannot list the users", error.value()));
+    }
+    return numbers;
+}
+
+}  // namespace
+
+net::awaitable<Result<DeliveryDecision>> ReleaseKeeper::record_deliveries(const ChartReader& chart,
+                                                                          net::thread_pool& disk) {
     CO_TRY(const auto mark, co_await api_.find(kConfigMaps, mark_of(cluster_)));
     if (mark.isNull() || chart.version().empty()) {
         co_return DeliveryDecision{};
     }
-    const document::Declarations none;
     const auto& stored = mark["data"];
-    auto decision = decide_deliveries(stored[kDeliveryRecord].asString(),
-                                      mark["metadata"]["uid"].asString(), chart.deliveries(),
-                                      chart.files() ? chart.files()->document.declared : none);
+    RevocationNumbers users;
+    if (!stored[kDeliveryRecord].asString().empty()) {
+        CO_TRY(users,
+               co_await run_blocking(disk, [&] { return read_revocation_numbers(folder_); }));
+    }
+    const document::Declarations none;
+    auto decision = decide_deliveries(
+        stored[kDeliveryRecord].asString(), mark["metadata"]["uid"].asString(), chart.deliveries(),
+        chart.files() ? chart.files()->document.declared : none, users);
     if (stored[kDeliveryRecord].asString() != decision.record) {
         Json::Value data;
         data[kDeliveryRecord] = decision.record;
@@ -47,7 +75,7 @@ net::awaitable<Result<void>> ReleaseKeeper::keep_objects(
         co_return Result<void>{};
     }
     objects_seen_ = now;
-    CO_TRY(auto deliveries, co_await record_deliveries(chart));
+    CO_TRY(auto deliveries, co_await record_deliveries(chart, coordinator.disk));
     // Read before the credentials, which are complete only once the declarations are applied.
     const auto& told = coordinator.view().notices;
     has_published_ = std::ranges::count(told, kDeclarationsPending, &Notice::code) == 0;
@@ -64,6 +92,9 @@ net::awaitable<Result<void>> ReleaseKeeper::keep_objects(
                                        coordinator.disk);
     if (deliveries.refusal) {
         notices_.push_back(*std::move(deliveries.refusal));
+    }
+    if (deliveries.exposure) {
+        notices_.push_back(*std::move(deliveries.exposure));
     }
     // `helm --wait` fails if an object of the release disappears before it sees this pod Ready.
     constexpr std::chrono::seconds kHelmHasFinished{30};

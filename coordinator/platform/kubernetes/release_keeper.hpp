@@ -19,6 +19,7 @@ class ReleaseKeeper {
                   const ClusterFolder& folder)
         : api_(api),
           cluster_(release.cluster),
+          folder_(folder),
           status_(api, release, folder.root / "ready"),
           user_secrets_(api, folder) {}
 
@@ -40,6 +41,7 @@ class ReleaseKeeper {
   private:
     KubernetesApi api_;
     std::string cluster_;
+    ClusterFolder folder_;
     ReleaseStatus status_;
     UserSecrets user_secrets_;
     SteadyTime objects_seen_;
@@ -48,7 +50,8 @@ class ReleaseKeeper {
     std::vector<Notice> notices_;
 
     // Stores in NAME-born what a rollback must not undo. Errors: as KubernetesApi::ask().
-    boost::asio::awaitable<Result<DeliveryDecision>> record_deliveries(const ChartReader& chart);
+    boost::asio::awaitable<Result<DeliveryDecision>> record_deliveries(
+        const ChartReader& chart, boost::asio::thread_pool& disk);
 };
 
 }  // namespace ballast::coordinator

@@ -120,7 +120,7 @@ ReleaseVerdict judge_progress(const ReleaseFacts& facts) {
     for (const auto& notice : notices) {
         if (notice.code == "PODS_OUTDATED" || notice.code == "LITERAL_SECRET" ||
             notice.code == "SCALING_CANCELLED" || notice.code == "POOL_CLASS_DIFFERS" ||
-            notice.code == "USER_SECRET_NOT_DELIVERED") {
+            notice.code == "USER_SECRET_NOT_DELIVERED" || notice.code == "PASSWORD_NOT_REPLACED") {
             verdict.message += "\nnote: " + sentence_of(notice);
         }
     }

@@ -10,8 +10,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     using namespace ballast::coordinator;
     const std::string_view record(reinterpret_cast<const char*>(data), size);
     const auto wanted = parse_deliveries("team kafka billing\n");
-    const auto first = decide_deliveries(record, "", wanted, {});
-    const auto second = decide_deliveries(first.record, "", wanted, {});
+    const auto first = decide_deliveries(record, "", wanted, {}, {{"billing", 1}});
+    const auto second = decide_deliveries(first.record, "", wanted, {}, {{"billing", 1}});
     if (first.allowed.size() != second.allowed.size() || first.refusal != second.refusal) {
         std::abort();
     }

@@ -14,11 +14,13 @@ class DeliveryRecord : public ::testing::Test {
     static constexpr const char* kOnlyShop = "shop kafka billing\n";
     document::Declarations declared_{.users = {{.name = "billing"}}};
     std::string uid_ = "first";
+    RevocationNumbers users_;
     DeliveryDecision last_;
 
     // Returns the namespaces that get the Secret.
     std::string apply(const char* deliveries) {
-        last_ = decide_deliveries(last_.record, uid_, parse_deliveries(deliveries), declared_);
+        last_ =
+            decide_deliveries(last_.record, uid_, parse_deliveries(deliveries), declared_, users_);
         std::string namespaces;
         for (const auto& delivery : last_.allowed) {
             namespaces += delivery.name_space + ";";
@@ -45,6 +47,26 @@ TEST_F(DeliveryRecord, ALostSecretReturnsOnlyWithAFreshCode) {
     }
     declared_.confirm_access.clear();
     EXPECT_EQ(apply(kBoth), "team;shop;");
+}
+
+TEST_F(DeliveryRecord, AWithdrawnSecretIsAFindingUntilItsUserIsRevokedOrGone) {
+    for (const auto& after : {RevocationNumbers{{"billing", 8}}, RevocationNumbers{}}) {
+        last_ = {};
+        users_ = {{"billing", 7}};
+        apply(kBoth);
+        EXPECT_FALSE(last_.exposure);
+        for (const auto* const deliveries : {kOnlyShop, kOnlyShop, kBoth}) {
+            apply(deliveries);
+            EXPECT_THAT(last_.exposure.value().message,
+                        testing::EndsWith(": user billing in the namespace team"));
+        }
+        users_ = after;
+        apply(kOnlyShop);
+        EXPECT_FALSE(last_.exposure);
+        users_ = {{"billing", 0}};  // The revocation has expired.
+        apply(kOnlyShop);
+        EXPECT_FALSE(last_.exposure);
+    }
 }
 
 TEST_F(DeliveryRecord, AUsedCodeDoesNotCountForARestoredRecord) {
