@@ -12,6 +12,7 @@
 #include "coordinator/credentials/user_accounts.hpp"
 #include "coordinator/pki/certificate_look.hpp"
 #include "coordinator/plan/changes/generations.hpp"
+#include "coordinator/platform/hosts/joined_hosts.hpp"
 #include "coordinator/upkeep/expiry_findings.hpp"
 
 namespace ballast::coordinator {
@@ -57,6 +58,14 @@ OwnCertificate review_own_certificate(const AdminCluster& cluster, WallTime now)
              .message =
                  "the nodes accept two inter-broker passwords, because a rotation is not finished",
              .next_step = "run `ballast secrets rotate`, unless it is running"});
+    }
+    if (const auto hosts = read_password_holders(folder); !hosts.empty()) {
+        own.notices.push_back({.code = "PASSWORD_NOT_REPLACED",
+                               .message = "these removed hosts may know the inter-broker password, "
+                                          "which gives full access to Kafka: " +
+                                          join(hosts, ", "),
+                               .next_step = "run `ballast secrets rotate`",
+                               .degrades = true});
     }
     return own;
 }

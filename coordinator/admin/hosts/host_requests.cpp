@@ -326,6 +326,7 @@ Result<AdminAnswer> join_host(const AdminCluster& cluster, const AdminRequest& r
     TRY_VOID(check_first_host(folder, host));
     TRY_VOID(adopt_members(cluster, installed, host));
     host.subject = new_host_subject();
+    host.is_unused = !installed && token.replaces.empty() && host.requests.empty();
     api::JoinResult out{.host = host.name, .address = host.address, .rack = host.rack};
     TRY(const auto signing_request, view.string("signing_request"));
     TRY(out.certificate, certify_host(folder, host, signing_request));
@@ -375,6 +376,12 @@ Result<AdminAnswer> pull_assignment(const AdminCluster& cluster, const AdminRequ
     add_update_request(folder, out);
     if (out.version != known) {
         TRY(out.assignment, assignment_of(cluster, host));
+        if (host.is_unused && !out.assignment->nodes.empty()) {
+            TRY(const auto lock, lock_hosts(folder));
+            TRY(host, calling_host(folder, request.http.peer, name));
+            host.is_unused = false;
+            TRY_VOID(save_host(folder, host));
+        }
     }
     return AdminAnswer{
         .body = api::write(out),

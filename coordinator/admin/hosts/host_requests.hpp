@@ -10,6 +10,7 @@ namespace ballast {
 
 Result<AdminAnswer> get_join_authority(const AdminCluster& cluster, const AdminRequest& request);
 Result<AdminAnswer> join_host(const AdminCluster& cluster, const AdminRequest& request);
+Result<AdminAnswer> remove_host(const AdminCluster& cluster, const AdminRequest& request);
 Result<AdminAnswer> pull_assignment(const AdminCluster& cluster, const AdminRequest& request);
 Result<AdminAnswer> request_update(const AdminCluster& cluster, const AdminRequest& request);
 Result<AdminAnswer> sign_for_host(const AdminCluster& cluster, const AdminRequest& request);

@@ -80,6 +80,15 @@ Result<AdminAnswer> list_hosts(const AdminCluster& cluster, const AdminRequest& 
     return AdminAnswer{.body = api::write(out)};
 }
 
+// The handler authenticates the caller itself, by a join token or a host's certificate.
+AdminRoute open_to_hosts(AdminRoute route) {
+    route.api.route.least = http::Role::none;
+    route.api.route.only_reads = true;
+    return route;
+}
+
+}  // namespace
+
 Result<AdminAnswer> remove_host(const AdminCluster& cluster, const AdminRequest& request) {
     const auto& folder = cluster.folder;
     TRY_VOID(check_runs_on_hosts(folder));
@@ -102,19 +111,11 @@ Result<AdminAnswer> remove_host(const AdminCluster& cluster, const AdminRequest&
                                 host.name, host.requests.begin()->first),
                     "HOST_HAS_NODES");
     }
+    TRY_VOID(host.is_unused ? Result<void>() : note_password_holder(folder, host.name));
     TRY_VOID(forget_host(folder, host.name));
     return AdminAnswer{.body = api::write(api::RemovedHost{host.name}),
                        .event = "removed host " + host.name};
 }
-
-// The handler authenticates the caller itself, by a join token or a host's certificate.
-AdminRoute open_to_hosts(AdminRoute route) {
-    route.api.route.least = http::Role::none;
-    route.api.route.only_reads = true;
-    return route;
-}
-
-}  // namespace
 
 std::vector<AdminRoute> host_routes() {
     auto removal =

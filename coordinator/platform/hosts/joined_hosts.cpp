@@ -9,7 +9,9 @@
 
 #include "common/agent_api/members.hpp"
 #include "common/base/bytes.hpp"
+#include "common/base/collect.hpp"
 #include "common/base/files.hpp"
+#include "common/base/text.hpp"
 #include "common/cluster/replication_password.hpp"
 #include "common/net/address.hpp"
 #include "coordinator/model/recent_time.hpp"
@@ -47,6 +49,16 @@ auto by_node(RequestsByNode& requests) {
     return agent_api::Entries{requests, entry_members};
 }
 
+// It has the lines "HOST DIGEST", and goes wherever the password does.
+constexpr const char* kRemovedHosts = "removed-hosts.txt";
+
+std::set<std::string> password_digests(const ClusterFolder& folder) {
+    const auto all = parse_replication_passwords(find_replication_password(folder).value_or(""));
+    std::set passwords{all.current, all.next, all.previous};
+    passwords.erase("");
+    return to_set(passwords, [](const std::string& one) { return sha256_hex(one); });
+}
+
 }  // namespace
 
 void members(auto& json, HostPrograms& programs) {
@@ -75,6 +87,7 @@ void members(auto& json, JoinedHost& host) {
     json.required("issuer", host.issuer);
     json("requests", by_node(host.requests));
     json.if_any("certificate", host.certificate);
+    json.if_any("unused", host.is_unused);
 }
 
 Json::Value to_json_value(RequestsByNode requests) {
@@ -191,6 +204,32 @@ Result<void> forget_host(const ClusterFolder& folder, const std::string& name) {
     std::filesystem::remove(aside, ignored);
     std::filesystem::remove(report_file(folder, name), ignored);
     return {};
+}
+
+Result<void> note_password_holder(const ClusterFolder& folder, const std::string& host) {
+    auto stored = read_file(folder.pki() / kRemovedHosts);
+    if (!stored && stored.error().kind != ErrorKind::not_found) {
+        return std::unexpected(stored.error());
+    }
+    auto text = stored.value_or("");
+    for (const auto& digest : password_digests(folder)) {
+        text += host + " " + digest + "\n";
+    }
+    TRY_VOID(make_folders(folder.pki(), kPrivateFolder));
+    return write_file_durably(folder.pki() / kRemovedHosts, text, kPrivateFile);
+}
+
+std::vector<std::string> read_password_holders(const ClusterFolder& folder) {
+    const auto text = read_file(folder.pki() / kRemovedHosts).value_or("");
+    const auto digests = text.empty() ? std::set<std::string>() : password_digests(folder);
+    std::set<std::string> hosts;
+    for (const auto line : split(text, '\n')) {
+        if (const auto words = split(line, ' ');
+            words.size() == 2 && digests.contains(std::string(words[1]))) {
+            hosts.emplace(words[0]);
+        }
+    }
+    return {hosts.begin(), hosts.end()};
 }
 
 Result<void> save_report(const ClusterFolder& folder, const std::string& name,

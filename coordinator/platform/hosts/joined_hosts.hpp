@@ -74,6 +74,7 @@ struct JoinedHost {
     std::string issuer = {};   // the digest of the CA certificate that signed it
     RequestsByNode requests = {};
     std::string certificate = {};  // The newest one that it was given. Release 0.4.0 kept none.
+    bool is_unused = false;  // It has never had a node, so it lacks the inter-broker password.
 
     // Only add_report() fills these, and save_host() does not store them.
     HostReport report = {};
@@ -111,6 +112,11 @@ bool has_same_placement(const ClusterNodes& one, const ClusterNodes& other);
 
 // From the imported secrets, or else from the keys of a node on this host. Errors: refused.
 Result<std::string> find_replication_password(const ClusterFolder& folder);
+
+// Remembers that this host knows the present inter-broker passwords. Errors: io.
+Result<void> note_password_holder(const ClusterFolder& folder, const std::string& host);
+// Returns the noted hosts that know a password which has not been replaced.
+std::vector<std::string> read_password_holders(const ClusterFolder& folder);
 
 // A new value for an ID of NodeRequests.
 std::string new_request_id();
