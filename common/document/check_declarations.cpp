@@ -157,7 +157,38 @@ void check_user(const std::string& key, const DeclaredUser& user, Findings& out)
     check_limits(key + ".quotas", user.quotas, false, out);
 }
 
+// `produce` and `consume` stand for several of Kafka's operations, which differ by the resource.
+std::size_t single_acl_count(const DeclaredAcl& acl) {
+    std::size_t count = 0;
+    for (const auto& given : acl.operations) {
+        const auto word = to_lower(given);
+        const std::size_t per_topic = word == "produce" ? 3 : word == "consume" ? 2 : 1;
+        count += per_topic * acl.topics.size() + acl.groups.size() + (acl.cluster ? 1U : 0U) +
+                 (word == "produce" ? 2U : 1U) * acl.transactional_ids.size();
+    }
+    return count;
+}
+
 }  // namespace
+
+void check_declarations_size(const Declarations& declared, Findings& out) {
+    constexpr std::size_t kMostAcls = 50'000;
+    std::size_t count = 0;
+    for (const auto& acl : declared.acls) {
+        count += single_acl_count(acl);
+    }
+    for (const auto& user : declared.users) {
+        for (const auto& acl : user.acls) {
+            count += user.is_deleted ? 0 : single_acl_count(acl);
+        }
+    }
+    if (count > kMostAcls) {
+        out.add(declared.acls.empty() ? "users" : "acls",
+                fmt::format("the declarations expand to {} single ACLs, and at most {} are allowed",
+                            count, kMostAcls),
+                "grant many names at once with prefix: true");
+    }
+}
 
 void check_declarations(const Declarations& declared, Findings& out) {
     check_topics(declared.topics, out);
@@ -206,6 +237,7 @@ void check_declarations(const Declarations& declared, Findings& out) {
 
 void check_declarations_fit(const Document& document, Findings& out) {
     const auto& declared = document.declared;
+    check_declarations_size(declared, out);
     for (std::size_t i = 0; i < declared.topics.size(); ++i) {
         if (const auto& topic = declared.topics[i];
             !topic.is_deleted && topic.replicas > broker_count(document.kafka)) {

@@ -44,6 +44,8 @@ void check_storage(const std::string& list, const std::vector<std::string>& dirs
 void check_config_values(const Document& document, Findings& out);
 
 void check_declarations(const Declarations& declared, Findings& out);
+// Only for new declarations, because stored ones must stay readable.
+void check_declarations_size(const Declarations& declared, Findings& out);
 // Whether the cluster has the brokers, listeners and authorizer that its declarations need.
 void check_declarations_fit(const Document& document, Findings& out);
 

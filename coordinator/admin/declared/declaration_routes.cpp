@@ -1,6 +1,7 @@
 // The routes that read, preview and replace the declarations, and that end their overrides.
 #include <fmt/format.h>
 
+#include "common/document/checks.hpp"
 #include "coordinator/admin/admin_route.hpp"
 #include "coordinator/admin/declared/declaration_requests.hpp"
 #include "coordinator/admin/declared/folder_store.hpp"
@@ -20,6 +21,11 @@ template <bool Applies>
 Result<AdminAnswer> put_declarations(const AdminCluster& cluster, const AdminRequest& request) {
     TRY(const auto body, api::read_request<api::Declarations>(request.body));
     TRY(auto wanted, parse_declarations(body.text, "/text"));
+    document::Findings excess;
+    check_declarations_size(wanted, excess);
+    if (const auto problems = excess.take(); !problems.empty()) {
+        return fail(ErrorKind::invalid, "/text: " + to_string(problems.front()));
+    }
     TRY(const auto answer,
         Applies ? replace_declarations(cluster, std::move(wanted), *body.against_declarations)
                 : preview_declarations(cluster, std::move(wanted), true));

@@ -34,6 +34,21 @@ quotas: [{client: reports, limits: {consumer_byte_rate: 1MB/s}, delete: true}]
     EXPECT_THAT(to_yaml(without), HasSubstr("[scram-sha-512, plain]"));
 }
 
+TEST(Declarations, ThatExpandToTooManyAclsAreRefusedUnlessTheyAreStored) {
+    std::string topics = "t0";
+    for (int i = 1; i < 12'500; ++i) {
+        topics += ", t" + std::to_string(i);
+    }
+    const auto most = "acls: [{user: a, operations: [produce, read], topics: [" + topics + "]}";
+    const auto more = most + ", {user: b, operations: read, groups: g}]\n";
+    const std::string head = "apiVersion: ballast/v1\nauthorization: {superUsers: []}\n";
+    EXPECT_TRUE(read(head + most + "]\n", ""));
+    const auto refused = read(head + more, "");
+    ASSERT_FALSE(refused);
+    EXPECT_THAT(refused.error().at(0).message, HasSubstr("50001 single ACLs"));
+    EXPECT_TRUE(read_declarations(more, ""));
+}
+
 TEST(Declarations, ThatAreWrongAreRefusedWithTheirKeyAndACorrection) {
     const std::vector<Wrong> rows{
         {"key", "topics: [{name: a, replicationFactor: 2}]", 2, "topics[0].replicationFactor",
