@@ -8,7 +8,6 @@
 
 #include "common/base/json.hpp"
 #include "common/base/json_null.hpp"
-#include "common/base/plural.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -163,6 +162,7 @@ Result<std::set<kafka::Acl>> read_acls(const Json::Value& array) {
         if (!acl.principal.contains(':')) {  // "alice" and "*", as `ballast acl` takes them
             acl.principal = "User:" + acl.principal;
         }
+        TRY_VOID(refuse_null(array[i], "host", place));
         TRY(acl.host, view.string_or("host", "*"));
         for (const auto& member : kAclMembers) {
             TRY(const auto word, view.string(member.name));
@@ -233,15 +233,6 @@ Result<Inventory> inventory_from_json(const Json::Value& root) {
         TRY(inventory.acls, read_acls(root["acls"]));
     }
     return inventory;
-}
-
-std::string null_host_warning(const Json::Value& inventory) {
-    const auto& acls = inventory["acls"];
-    const auto open = std::count_if(acls.begin(), acls.end(),
-                                    [](const auto& acl) { return is_null_member(acl, "host"); });
-    return open == 0 ? ""
-                     : fmt::format("the host of {} in the file is null, which means every host",
-                                   counted(open, "ACL"));
 }
 
 }  // namespace ballast::coordinator

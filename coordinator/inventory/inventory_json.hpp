@@ -27,7 +27,4 @@ Json::Value to_json_value(const Inventory& inventory);
 Result<Inventory> parse_inventory(std::string_view text);
 Result<Inventory> inventory_from_json(const Json::Value& root);
 
-// It is empty unless an ACL of this export has a null host.
-std::string null_host_warning(const Json::Value& inventory);
-
 }  // namespace ballast::coordinator

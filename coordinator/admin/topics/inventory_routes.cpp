@@ -84,7 +84,6 @@ Result<AdminAnswer> import_or_plan(const AdminCluster& cluster, const AdminReque
                         row_of(Risk::unavailable).member, row_of(Risk::lockout).member}));
     TRY_VOID(body.object("inventory"));
     TRY(auto wanted, coordinator::inventory_from_json(request.body["inventory"]));
-    const auto host_warning = coordinator::null_host_warning(request.body["inventory"]);
     // The tree can take 100 MiB, and call_route() does not read it again.
     // NOLINTNEXTLINE(cppcoreguidelines-pro-type-const-cast)
     const_cast<Json::Value&>(request.body).removeMember("inventory");
@@ -121,9 +120,6 @@ Result<AdminAnswer> import_or_plan(const AdminCluster& cluster, const AdminReque
                              .has_changes = !changes.is_empty(),
                              .applied = does,
                              .next = next};
-    if (!host_warning.empty()) {
-        result.warnings.push_back(host_warning);
-    }
     add_effects(result.warnings, result.effects, effects);
     AdminAnswer answer{api::write(result)};
     answer.body["changes"] = import_json(changes, plans);

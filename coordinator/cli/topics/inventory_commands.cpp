@@ -33,15 +33,12 @@ Result<Json::Value> exported(const std::string& before, const ClusterChoice& cho
     return call_admin(choice, {.path = "/v1/export"});
 }
 
-Result<Inventory> read_inventory_file(const std::string& file, Terminal& terminal) {
+Result<Inventory> read_inventory_file(const std::string& file) {
     TRY(const auto text, read_input(file));
     const auto root = parse_export(text);
     auto inventory = root ? coordinator::inventory_from_json(*root) : std::unexpected(root.error());
     if (!inventory) {
         return std::unexpected(in_context(inventory.error(), shown_name(file)));
-    }
-    if (const auto warning = coordinator::null_host_warning(*root); !warning.empty()) {
-        print_warning(terminal, warning);
     }
     return inventory;
 }
@@ -64,7 +61,7 @@ int report_postponed(const api::ImportResult& answer, Terminal& terminal) {
 }
 
 Result<int> run_import(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    TRY(const auto wanted, read_inventory_file(read.argument(), terminal));
+    TRY(const auto wanted, read_inventory_file(read.argument()));
     AdminCall call{.method = "POST", .path = "/v1/plan/import"};
     call.body["inventory"] = to_json_value(wanted);
     if (read.flag("without-acls")) {

@@ -379,6 +379,9 @@ std::vector<ActionRow> replace_actions() {
 
 Result<Prepared> prepare(const ActionContext& context, const api::ReplaceNodeRequest& request) {
     constexpr std::size_t kMostAlsoLost = 1000;
+    if (*request.accept_loss && request.loss_id.is_null()) {
+        return fail(ErrorKind::invalid, "/loss_id: must not be null; give that of the plan");
+    }
     LossConsent consent;
     consent.is_given = *request.accept_loss;
     consent.loss_id = *request.loss_id;

@@ -6,6 +6,7 @@
 #include "coordinator/cli/topics/api_answers.hpp"
 #include "coordinator/guard/acl_words.hpp"
 #include "coordinator/guard/quota_words.hpp"
+#include "coordinator/inventory/inventory_json.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -89,6 +90,17 @@ TEST(ImportPlan, PagesCoverEachChangeOnce) {
     ASSERT_EQ(all["changes"]["create_topics"].size(), 2U);
     EXPECT_EQ(all["changes"]["create_topics"][1]["name"].asString(), "c");
     EXPECT_EQ(all["changes"]["create_acls"].size(), last.new_acls.size());
+}
+
+TEST(ImportPlan, DoesNotTakeANullHostForEveryHost) {
+    const auto with = [](const std::string& host) {
+        return coordinator::parse_inventory(
+            R"({"topics": {}, "acls": [{"name": "a", "principal": "ann", "resource": "TOPIC", )"
+            R"("pattern": "LITERAL", "operation": "READ", "permission": "ALLOW")" +
+            host + "}]}");
+    };
+    EXPECT_TRUE(with(""));
+    EXPECT_FALSE(with(R"(, "host": null)"));
 }
 
 TEST(ImportPlan, JsonHasEachChangeAndNoSecret) {

@@ -215,6 +215,8 @@ TEST_F(StagedRepair, RefusesALossBeforeAnythingIsChanged) {
     };
     EXPECT_THAT(refusal(""), HasSubstr("records would be lost"));
     EXPECT_THAT(refusal(R"(,"accept_loss":true,"loss_id":"other")"), HasSubstr("have changed"));
+    const auto with_null = parse_json(R"({"node":"kafka-2","accept_loss":true,"loss_id":null})");
+    EXPECT_FALSE(prepare_goal(OperationKind::replace_node, context(), with_null.value()));
     const auto loss_id = *prepare_replacement("").details.loss_id;
     EXPECT_EQ(refusal(R"(,"accept_loss":true,"loss_id":")" + loss_id + "\""), "");
     world.instances.control = NodeControl::chart;
