@@ -115,6 +115,8 @@ POD
 
 mirror() {
   local mirrored=(--set 'users[3].name=mirror,mirrors[0].name=old,mirrors[0].targetSecret=demo-user-mirror')
+  local before
+  before=$(in_node helm status demo | sed -n 's/^REVISION: //p')
   check "another Kafka runs" start_source
   check "and has records" prints '"acked":100' kube exec old -- java -cp '/opt/kafka/libs/*:/opt/kafka/tools-libs/*' \
     org.apache.kafka.tools.VerifiableProducer --topic moved --max-messages 100 --bootstrap-server old:9092
@@ -123,10 +125,12 @@ mirror() {
   check "its pod catches up" says 'at most 0 records' ballast mirror status old
   check "the records have arrived" prints '"log_end_offset" *: *100' ballast topic describe moved -o json
   check "the cluster is healthy" settled
-  check "the mirror leaves the values" helm_waits upgrade
-  check "and is deleted" says 'deleted the mirror' ballast mirror delete old --yes
-  # A user that only leaves the values stays, and its certificate would block the CA rotation.
+  check "the mirror leaves the values, but its user cannot" fails_with 'still have access: mirror' helm_waits upgrade
+  check "a rollback to values without that user succeeds" in_node helm rollback demo "$before" --wait
+  check "and leaves a warning" health_tells USER_NOT_DECLARED
+  check "the mirror is deleted" says 'deleted the mirror' ballast mirror delete old --yes
   check "and so is its user" ballast user delete mirror --yes
+  check "which ends the warning" settled
   kube delete pod,service old
 }
 

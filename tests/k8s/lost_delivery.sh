@@ -32,4 +32,6 @@ lost_delivery() {
   check "the admission policy refuses an image below the version floor" says 'one release at a time' try_image_of 0.4.0
   check "but not one of the previous release" prints 'image updated' try_image_of 0.5.0
   check "the earlier values apply again" helm_waits upgrade
+  check "the withdrawn credentials are revoked" ballast user rotate billing --revoke
+  check "which ends the warning" settled
 }

@@ -31,11 +31,12 @@ def alter_topics(cluster, scale):
 
 def delete_topics(cluster, scale):
     topics = [{"name": f"topic-{i}", "delete": True} for i in range(20 * scale)]
-    cluster.ballast("apply", write_declarations(cluster, "delete.yaml", topics=topics), "--wait", "--yes")
+    file = write_declarations(cluster, "delete.yaml", topics=topics, users=users(scale))
+    cluster.ballast("apply", file, "--wait", "--yes")
 
 
 def delete_users(cluster, scale):
-    deleted = [user | {"delete": True} for user in users(scale)[: 10 * scale]]
+    deleted = [user | {"delete": i < 10 * scale} for i, user in enumerate(users(scale))]
     cluster.ballast("apply", write_declarations(cluster, "delete.yaml", users=deleted), "--wait", "--yes")
 
 
