@@ -87,6 +87,10 @@ class ResourceReader {
             } else if (is_of_chosen_cluster(resource, below(root, {"metadata"}))) {
                 import_chart_values(resource, below(root, {"spec"}), into_.values, into_.left_out,
                                     into_.warnings);
+                into_.lacks_authorizer =
+                    into_.lacks_authorizer ||
+                    (kind == "Kafka" &&
+                     below(root, {"spec", "kafka", "authorization"}).entries.empty());
             }
             return {};
         }

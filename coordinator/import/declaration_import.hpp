@@ -21,8 +21,9 @@ struct ImportedDeclarations {
     // Each is NAME, or NAMESPACE/NAME if its resources have a namespace.
     std::set<std::string> clusters = {};
     std::set<std::string> other_clusters = {};  // These were not chosen.
-    bool wants_values = false;  // Kafka and KafkaNodePool resources are converted too.
-    Json::Value values = {};    // for the Helm chart
+    bool wants_values = false;      // Kafka and KafkaNodePool resources are converted too.
+    Json::Value values = {};        // for the Helm chart
+    bool lacks_authorizer = false;  // A converted Kafka resource has none.
 };
 
 // Whether the text is one of these files rather than a properties file.

@@ -8,8 +8,11 @@
 #include "common/base/display_width.hpp"
 #include "common/base/json.hpp"
 #include "common/base/marked_text.hpp"
+#include "common/base/text.hpp"
 #include "common/base/utf8.hpp"
 #include "common/document/document.hpp"
+#include "common/document/listeners.hpp"
+#include "common/document/principals.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
@@ -59,6 +62,37 @@ std::expected<document::Reading, std::vector<document::Problem>> check_imported(
     return {};
 }
 
+// It is empty if the clients of the source can use a strict cluster as they are.
+std::string strict_note(const document::Document* cluster, const ImportedDeclarations& resources) {
+    std::vector<std::string> weak;
+    bool allows_all = resources.lacks_authorizer;
+    if (cluster != nullptr) {
+        auto listeners = further_listeners(cluster->kafka);
+        listeners.insert(listeners.begin(), clients_listener(cluster->kafka));
+        for (const auto& listener : listeners) {
+            if (!listener.tls || listener.authentication.empty()) {
+                weak.push_back(listener.name);
+            }
+        }
+        allows_all = !has_authorizer(*cluster) || cluster->authorization.allow_everyone;
+    }
+    for (const auto& listener : resources.values["kafka"]["listeners"]) {
+        if (!listener["tls"].asBool() || !listener.isMember("authentication")) {
+            weak.push_back(listener["name"].asString());
+        }
+    }
+    if (weak.empty() && !allows_all) {
+        return {};
+    }
+    return fmt::format(
+        "security: on hosts and in Kubernetes, a new cluster {}{}{}; `security: open` avoids that, "
+        "but leaves the cluster without ACLs unless the file has `authorization`, and without TLS "
+        "between its nodes unless it has `tls`",
+        weak.empty() ? "" : "requires TLS and a login on the listeners " + join(weak, ", "),
+        !weak.empty() && allows_all ? ", and " : "",
+        allows_all ? "denies whatever no ACL allows" : "");
+}
+
 void print_list(Terminal& terminal, std::string_view title, const std::vector<std::string>& lines) {
     if (!lines.empty()) {
         terminal.write_error(fmt::format("{}\n", title));
@@ -99,10 +133,9 @@ Result<int> run_config_import(const Reader& read, const ClusterChoice& /*choice*
     if (!terminal.collects_result()) {
         terminal.write(text);
     }
-    if (has_cluster || !values.empty()) {
-        imported.changed_defaults.emplace_back(
-            "security: on hosts and in Kubernetes, a new cluster requires TLS, a login and ACLs on "
-            "every listener; add `security: open` to keep the listeners as they are");
+    if (auto note = strict_note(has_cluster ? &imported.document : nullptr, files.declarations);
+        !note.empty()) {
+        imported.changed_defaults.push_back(std::move(note));
     }
     print_list(terminal, "These settings were omitted:", imported.left_out);
     print_list(terminal, "The file does not set these, and Ballast's defaults differ from Kafka's:",

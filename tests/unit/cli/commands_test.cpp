@@ -221,6 +221,25 @@ TEST_F(Commands, ConfigImportMakesADocumentOfServerProperties) {
     EXPECT_EQ(ballast({"config", "validate", made}), 0) << fake_.err;
 }
 
+TEST_F(Commands, ConfigImportMentionsAnOpenClusterOnlyIfClientsNeedOne) {
+    const auto notes = [&](const std::string& tls, const std::string& more) {
+        fake_.err.clear();
+        const auto resource = file(
+            "apiVersion: kafka.strimzi.io/v1\nkind: Kafka\nmetadata: {name: shop}\nspec:\n  "
+            "kafka:\n"
+            "    listeners: [{name: apps, port: 9093, type: internal, "
+            "authentication: {type: scram-sha-512}, tls: " +
+            tls + "}]\n" + more);
+        EXPECT_EQ(ballast({"config", "import", resource, "--helm-values"}), 0) << fake_.err;
+        return fake_.err;
+    };
+    const std::string acls = "    authorization: {type: simple}\n";
+    EXPECT_THAT(notes("true", acls), testing::Not(HasSubstr("security: open")));
+    EXPECT_THAT(notes("true", ""), HasSubstr("denies whatever no ACL allows"));
+    EXPECT_THAT(notes("false", acls),
+                testing::AllOf(HasSubstr("listeners apps"), HasSubstr("without ACLs")));
+}
+
 TEST_F(Commands, ConfigImportKnowsZooKeepersFile) {
     const auto properties = file("dataDir=/tmp/zookeeper\nclientPort=2181\nmaxClientCnxns=0\n");
     EXPECT_EQ(ballast({"config", "import", properties}), 0) << fake_.err;
