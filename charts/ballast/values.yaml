@@ -142,9 +142,11 @@ commonLabels: {}
 networkPolicy:
   enabled: true
   clients: []                  # NetworkPolicyPeers that may connect to the brokers; empty allows all
+  metrics: []                  # those that may read the metrics, which have topic and group names
 
 metrics:                       # for the Prometheus Operator and the Grafana dashboard sidecar
   # rules: {kafka: {configMap: kafka-metrics, key: rules.yml}}  # your own jmx_exporter rules
+  # web: {secret: metrics-web}  # its web.yml adds TLS and a login to the metrics of the nodes
   serviceMonitor: {enabled: false, labels: {}}
   prometheusRule: {enabled: false, labels: {}}  # enable in only one release per Prometheus
   dashboards: {enabled: false, labels: {grafana_dashboard: "1"}}

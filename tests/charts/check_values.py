@@ -24,6 +24,7 @@ POOL = "kafka.pools[0].name=large,kafka.pools[0].replicas=3,kafka.pools[0].stora
 ACCEPTED = [
     POOL + "20,kafka.replicas=0,kafka.version=3.9.2",
     "security=open",
+    "metrics.web.secret=metrics-web,networkPolicy.metrics[0].podSelector.matchLabels.app=prometheus",
     "security=strict",
     "security=strict,kafka.version=3.9.2",
     "kafka.version=3.9.2,kafka.jvm.heap=1.5Gi,kafka.resources.limits.memory=2.5Gi,zookeeper.jvm.heap=0.25g",
@@ -81,6 +82,7 @@ REFUSED = [
     ("logging.level=LOUD", "'/logging/level': value must be one of"),
     ("image.pullPolicy=Sometimes", "'/image/pullPolicy'"),
     ("image.tag=a b", "'/image/tag'"),
+    ("metrics.web.secret=a,metrics.serviceMonitor.enabled=true", "has no credentials for metrics.web"),
     ("metrics.serviceMonitor.enable=true", "'/metrics/serviceMonitor'"),
     ("fullnameOverride=Demo", "'Demo' is not a valid cluster name: the release name or fullnameOverride must have 1 to 40"),
     ("fullnameOverride=" + "a" * 41, "is not a valid cluster name"),

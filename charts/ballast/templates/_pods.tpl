@@ -139,7 +139,8 @@ securityContext:
 {{- end }}
 {{- end }}
 
-{{/* These take the root and keys of metrics.rules. A ConfigMap that is missing stops no pod. */}}
+{{/* These take the root and keys of metrics.rules. A ConfigMap that is missing stops no pod.
+The volumes and mounts include the Secret of metrics.web. */}}
 {{- define "ballast.rules_config_maps" -}}
 {{- $names := list -}}
 {{- range rest . -}}
@@ -154,10 +155,16 @@ securityContext:
 {{- range $index, $name := include "ballast.rules_config_maps" . | fromJsonArray }}
 - {name: metrics-rules-{{ $index }}, configMap: {name: {{ quote $name }}, optional: true}}
 {{- end }}
+{{- with ((first .).Values.metrics).web }}
+- {name: metrics-web, secret: {secretName: {{ quote .secret }}, defaultMode: 0440}}
+{{- end }}
 {{- end }}
 
 {{- define "ballast.rules_mounts" -}}
 {{- range $index, $name := include "ballast.rules_config_maps" . | fromJsonArray }}
 - {name: metrics-rules-{{ $index }}, mountPath: /metrics-rules/{{ $name }}, readOnly: true}
+{{- end }}
+{{- if ((first .).Values.metrics).web }}
+- {name: metrics-web, mountPath: /metrics-web, readOnly: true}
 {{- end }}
 {{- end }}

@@ -10,6 +10,12 @@
 {{- range $role, $rules := (.Values.metrics).rules -}}
 {{- $_ := merge $document (dict "metrics" (dict "rules" (dict $role (printf "/metrics-rules/%s/%s" $rules.configMap $rules.key)))) -}}
 {{- end -}}
+{{- if (.Values.metrics).web -}}
+{{- if (.Values.metrics.serviceMonitor).enabled -}}
+{{- fail "the chart's ServiceMonitor has no credentials for metrics.web; set metrics.serviceMonitor.enabled to false, and create your own" -}}
+{{- end -}}
+{{- $_ := merge $document (dict "metrics" (dict "web" "/metrics-web/web.yml")) -}}
+{{- end -}}
 {{- $users := list -}}
 {{- $deliveries := dict -}}
 {{- range $index, $user := .Values.users -}}

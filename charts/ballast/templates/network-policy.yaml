@@ -20,6 +20,13 @@ spec:
   ingress:
     - ports:
         - {port: {{ $ports.metrics }}}
+      {{- with $.Values.networkPolicy.metrics }}
+      from:
+        {{- toYaml . | nindent 8 }}
+      {{- if eq $part "coordinator" }}
+    - ports:
+      {{- end }}
+      {{- end }}
         {{- if eq $part "coordinator" }}
         - {port: {{ $ports.api }}}
         {{- end }}
