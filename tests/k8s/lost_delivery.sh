@@ -18,6 +18,7 @@ lost_delivery() {
   check "and filled" says . delivered_password
   before=$(delivered_password)
   check "its entry is removed" helm_waits upgrade
+  check "health warns that its password still works" health_tells PASSWORD_NOT_REPLACED
   check "the credentials are revoked" ballast user rotate billing --revoke
   check "the list of revocations outlives the pod" prints ' billing$' secret_value demo-ca 'pki\.revocations\.txt'
   check "Helm rolls back" in_node helm rollback demo
@@ -31,4 +32,6 @@ lost_delivery() {
   check "the admission policy refuses an image below the version floor" says 'one release at a time' try_image_of 0.4.0
   check "but not one of the previous release" prints 'image updated' try_image_of 0.5.0
   check "the earlier values apply again" helm_waits upgrade
+  check "the withdrawn credentials are revoked" ballast user rotate billing --revoke
+  check "which ends the warning" settled
 }

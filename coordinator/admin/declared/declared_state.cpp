@@ -5,8 +5,10 @@
 #include <algorithm>
 
 #include "common/base/bytes.hpp"
+#include "common/base/collect.hpp"
 #include "common/document/document.hpp"
 #include "coordinator/admin/declared/declared_values.hpp"
+#include "coordinator/admin/declared/dropped_users.hpp"
 #include "coordinator/guard/effect.hpp"
 #include "coordinator/state/declarations_file.hpp"
 #include "coordinator/store/records.hpp"
@@ -80,6 +82,7 @@ void DeclaredState::distrust() {
     constexpr std::size_t kGapBytes = 8;
     record.standing = Standing::outdated;
     record.gap = random_hex(kGapBytes);
+    record.newer_than_gap.clear();
     record.consents.clear();
     record.doubts_grants = true;
     record.accepts_marks_until = 0;
@@ -121,6 +124,9 @@ bool DeclaredState::is_current() const {
 }
 
 void DeclaredState::accept(document::Declarations wanted, WallTime now) {
+    if (is_current()) {  // No pass may have seen them.
+        remember_users(record, *declared);
+    }
     record.previous_digest = std::exchange(record.digest, digest_of(wanted));
     const bool is_repeated = declared && record.previous_digest == record.digest &&
                              record.standing == Standing::current && has_file_;
@@ -142,6 +148,11 @@ void DeclaredState::accept(document::Declarations wanted, WallTime now) {
     std::erase_if(record.deleted, [&](const std::string& object) {
         return !marks.contains(deletion_mark(object));
     });
+    if (!record.newer_than_gap.empty()) {
+        auto paths = to_set(wanted.topics, [](const auto& one) { return topic_path(one.name); });
+        paths.merge(to_set(wanted.users, [](const auto& one) { return user_path(one.name); }));
+        std::erase_if(record.newer_than_gap, [&](const auto& one) { return !paths.contains(one); });
+    }
     end_outdated_overrides(record, wanted);
     declared = std::move(wanted);
     if (!is_repeated) {
@@ -151,7 +162,8 @@ void DeclaredState::accept(document::Declarations wanted, WallTime now) {
 
 // The time makes the coordinator notice a file that is applied again.
 void DeclaredState::touch(WallTime now) {
-    if (declared && (has_file_ || !declared->empty() || !declared->confirm_access.empty())) {
+    if (declared && (has_file_ || !declared->empty() || !declared->confirm_access.empty() ||
+                     !record.users.empty())) {
         unsaved_file_ = fmt::format("{} Applied at {}.\n{}", kRecordedDeclarations,
                                     to_rfc3339(now, true), document::to_yaml(*declared));
     }

@@ -69,15 +69,7 @@ std::optional<ReleaseVerdict> judge_nodes(const ClusterView& view) {
                               : sentence_of(*pending)};
 }
 
-}  // namespace
-
-std::string_view to_string(ReleaseState state) {
-    constexpr std::array<std::string_view, 5> kStateNames{"checking", "progressing", "applied",
-                                                          "scheduled", "failed"};
-    return kStateNames.at(std::to_underlying(state));
-}
-
-ReleaseVerdict judge_release(const ReleaseFacts& facts) {
+ReleaseVerdict judge_progress(const ReleaseFacts& facts) {
     const auto& notices = facts.view.notices;
     const auto first = [&](Outlook outlook) {
         const auto found = std::ranges::find(notices, outlook, &Notice::outlook);
@@ -126,9 +118,27 @@ ReleaseVerdict judge_release(const ReleaseFacts& facts) {
     for (const auto& notice : notices) {
         if (notice.code == "PODS_OUTDATED" || notice.code == "LITERAL_SECRET" ||
             notice.code == "SCALING_CANCELLED" || notice.code == "POOL_CLASS_DIFFERS" ||
-            notice.code == "USER_SECRET_NOT_DELIVERED") {
+            notice.code == "USER_SECRET_NOT_DELIVERED" || notice.code == "PASSWORD_NOT_REPLACED") {
             verdict.message += "\nnote: " + sentence_of(notice);
         }
+    }
+    return verdict;
+}
+
+}  // namespace
+
+std::string_view to_string(ReleaseState state) {
+    constexpr std::array<std::string_view, 5> kStateNames{"checking", "progressing", "applied",
+                                                          "scheduled", "failed"};
+    return kStateNames.at(std::to_underlying(state));
+}
+
+ReleaseVerdict judge_release(const ReleaseFacts& facts) {
+    auto verdict = judge_progress(facts);
+    const auto& notices = facts.view.notices;
+    if (const auto dropped = std::ranges::find(notices, "USER_NOT_DECLARED", &Notice::code);
+        dropped != notices.end()) {
+        verdict.hook_refusal = dropped->message;
     }
     return verdict;
 }
