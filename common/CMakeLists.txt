@@ -4,7 +4,7 @@ ballast_library(base
     base/setting_value.cpp base/program_checksum.cpp
     base/version.cpp cluster/cluster_nodes.cpp cluster/metadata_from.cpp cluster/node_identity.cpp
     cluster/partition_name.cpp cluster/plugins.cpp net/address.cpp net/listener.cpp cluster/deployment.cpp
-    cluster/revocations.cpp cluster/version_floor.cpp
+    cluster/operator_access.cpp cluster/revocations.cpp cluster/version_floor.cpp
     cluster/desired_state.cpp cluster/replication_password.cpp agent_api/members.cpp
   FAST base/base64.cpp base/bytes.cpp base/json.cpp base/json_write.cpp base/text.cpp base/utf8.cpp
   DEPS jsoncpp_lib OpenSSL::Crypto Boost::headers)

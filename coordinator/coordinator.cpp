@@ -177,6 +177,7 @@ RunnerParts Coordinator::runner_parts() {
         .journal = *in_.journal.store,
         .disk = disk_,
         .log = [this](const std::string& line) { tell(line); },
+        .log_request = [this](const std::string& line, const std::string& by) { tell(line, by); },
         .replace =
             [this](const std::string& node, Platform::Preparing first) {
                 return prepare_or_replace(node, std::move(first));
@@ -424,9 +425,9 @@ void Coordinator::log(const std::string& line) const {
     std::fflush(stdout);
 }
 
-void Coordinator::tell(const std::string& event) {
+void Coordinator::tell(const std::string& event, const std::string& by) {
     log(event);
-    net::post(disk_, [this, event, now = clock_.wall()] { event_log_.add(now, event); });
+    net::post(disk_, [this, event, by, now = clock_.wall()] { event_log_.add(now, event, by); });
 }
 
 void Coordinator::end(int code, const std::string& why) {

@@ -67,6 +67,7 @@ class Coordinator {
         open_access,
         drains,
         revocations,
+        operators,
         lag,
         transactions,
         mirrors
@@ -148,7 +149,7 @@ class Coordinator {
     void on_init_message(const init::Message& message);
     void log(const std::string& line) const;
     // Also for `ballast events`.
-    void tell(const std::string& event);
+    void tell(const std::string& event, const std::string& by = {});
     void end(int code, const std::string& why);
 };
 

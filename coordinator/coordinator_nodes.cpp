@@ -95,8 +95,10 @@ boost::asio::awaitable<Result<void>> Coordinator::administer(boost::asio::thread
                                  .address = node.address,
                                  .ports = node.ports});
     }
-    cluster.record_event = [this](const std::string& event) {
-        tell(event);
+    std::string by;
+    cluster.name_caller = [&by](const std::string& name) { by = name; };
+    cluster.record_event = [this, &by](const std::string& event) {
+        tell(event, by);
         boost::asio::post(disk_, std::packaged_task<void()>([] {})).wait();
     };
     const auto pki = home / in_.identity.pki;
@@ -111,7 +113,7 @@ boost::asio::awaitable<Result<void>> Coordinator::administer(boost::asio::thread
             cluster.agents = agents_with(std::move(context), in_.placement);
         }
         if (auto event = work(cluster); !event.empty()) {
-            tell(event);
+            tell(event, by);
         }
         return {};
     });

@@ -17,6 +17,7 @@
 #include "coordinator/upkeep/leak_keeper.hpp"
 #include "coordinator/upkeep/lost_users_keeper.hpp"
 #include "coordinator/upkeep/open_access_notice.hpp"
+#include "coordinator/upkeep/operator_keeper.hpp"
 #include "coordinator/upkeep/registration_keeper.hpp"
 #include "coordinator/upkeep/revocation_keeper.hpp"
 #include "coordinator/upkeep/slow_broker_keeper.hpp"
@@ -108,6 +109,9 @@ void Coordinator::start_upkeep() {
     net::co_spawn(loop_, keep_leak_findings(upkeep_parts(NoticesOf::leaks)), rethrow_failure);
     net::co_spawn(loop_,
                   keep_revocations(upkeep_parts(NoticesOf::revocations), folder, api_.administer),
+                  rethrow_failure);
+    net::co_spawn(loop_,
+                  keep_operator_access(upkeep_parts(NoticesOf::operators), folder, api_.administer),
                   rethrow_failure);
     net::co_spawn(loop_, keep_returning_memory(workers_), rethrow_failure);
     net::co_spawn(loop_, settings_.run(), rethrow_failure);

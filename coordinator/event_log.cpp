@@ -10,7 +10,7 @@
 #include "common/document/secret_mask.hpp"
 
 namespace ballast::coordinator {
-void EventLog::add(WallTime at, const std::string& message) const {
+void EventLog::add(WallTime at, const std::string& message, const std::string& by) const {
     Json::Value entry;
     entry["ts"] = to_rfc3339(at, true);
     entry["level"] = "INFO";
@@ -18,6 +18,9 @@ void EventLog::add(WallTime at, const std::string& message) const {
     // In Kubernetes, the file is copied into a ConfigMap.
     entry["message"] = log_text_without_secrets(message);
     entry["fields"]["kind"] = "cluster";
+    if (!by.empty()) {
+        entry["fields"]["by"] = by;
+    }
     if (!make_folders(folder_, kPrivateFolder)) {
         return;
     }

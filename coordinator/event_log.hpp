@@ -16,7 +16,7 @@ class EventLog {
         : folder_(std::move(folder)), most_(most) {}
 
     // Blocks on the disk. What cannot be written is lost: the coordinator's own log has it, too.
-    void add(WallTime at, const std::string& message) const;
+    void add(WallTime at, const std::string& message, const std::string& by = {}) const;
 
   private:
     std::filesystem::path folder_;

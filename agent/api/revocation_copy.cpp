@@ -11,6 +11,7 @@
 #include "common/base/files.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/node_state.hpp"
+#include "common/cluster/operator_access.hpp"
 #include "common/document/listeners.hpp"
 #include "common/document/principals.hpp"
 #include "common/http/envelope.hpp"
@@ -21,6 +22,42 @@ namespace {
 
 std::filesystem::path folder_of_classes(const std::filesystem::path& secrets) {
     return secrets / kExtensions / "ballast";
+}
+
+constexpr const char* kOperatorRevoked =
+    "this operator certificate was revoked; ask an administrator for a new operator bundle";
+
+class BodyUntilRevoked final : public http::BodyWriter {
+  public:
+    BodyUntilRevoked(http::BodyWriter& body, const RevocationCopy& copy, http::Peer peer)
+        : body_(body), copy_(copy), peer_(std::move(peer)) {}
+
+    Result<void> check() const {
+        return copy_.refuses(peer_) ? fail(ErrorKind::refused, kOperatorRevoked, "UNAUTHENTICATED")
+                                    : Result<void>();
+    }
+    boost::asio::awaitable<Result<void>> write(std::string bytes) override {
+        CO_TRY_VOID(check());
+        co_return co_await body_.write(std::move(bytes));
+    }
+
+  private:
+    http::BodyWriter& body_;
+    const RevocationCopy& copy_;
+    http::Peer peer_;
+};
+
+boost::asio::awaitable<Result<void>> stream_until_revoked(const RevocationCopy& copy,
+                                                          http::StreamHandler handler,
+                                                          http::Request request,
+                                                          http::BodyWriter& body) {
+    BodyUntilRevoked checked(body, copy, request.peer);
+    CO_TRY_VOID(checked.check());
+    co_return co_await handler(std::move(request), checked);
+}
+
+boost::asio::awaitable<http::Response> refuse_revoked_operator() {
+    co_return http::error_response(401, "UNAUTHENTICATED", kOperatorRevoked);
 }
 
 }  // namespace
@@ -57,6 +94,31 @@ std::vector<http::Route> RevocationCopy::routes() {
                  http::Handler([this](http::Request request) { return post(std::move(request)); }),
              .body_limit = kLargestRevocations,
              .takes = "text/plain"}};
+}
+
+bool RevocationCopy::refuses(const http::Peer& peer) const {
+    return peer.role == http::Role::operator_ && list_ && is_operator_revoked(*list_, peer.name);
+}
+
+std::vector<http::Route> RevocationCopy::guard(std::vector<http::Route> routes) const {
+    for (auto& route : routes) {
+        if (auto* const whole = std::get_if<http::Handler>(&route.handler)) {
+            *whole = [this, inner = std::move(*whole)](http::Request request) {
+                if (refuses(request.peer)) {
+                    return refuse_revoked_operator();
+                }
+                request.peer.name = name_in_subject(request.peer.name);
+                return inner(std::move(request));
+            };
+        } else {
+            auto& stream = std::get<http::StreamHandler>(route.handler);
+            stream = [this, inner = std::move(stream)](http::Request request,
+                                                       http::BodyWriter& body) {
+                return stream_until_revoked(*this, inner, std::move(request), body);
+            };
+        }
+    }
+    return routes;
 }
 
 void RevocationCopy::describe(agent_api::NodeReport& report) const {

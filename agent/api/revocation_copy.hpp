@@ -28,6 +28,10 @@ class RevocationCopy {
 
     // Returns GET and POST /v1/revocations. This object must outlive them.
     std::vector<http::Route> routes();
+    // Makes the routes refuse revoked operator certificates, for each request and each piece of a
+    // stream. Their handlers see the name in the certificate's subject.
+    std::vector<http::Route> guard(std::vector<http::Route> routes) const;
+    bool refuses(const http::Peer& peer) const;
     // Needs the report's state and incarnation.
     void describe(agent_api::NodeReport& report) const;
 

@@ -131,7 +131,7 @@ std::vector<http::Route> make_routes(ApiParts& parts) {
           replica_routes(parts), canary_routes(parts)}) {
         routes.insert(routes.end(), more.begin(), more.end());
     }
-    return parts.fence.guard(std::move(routes));
+    return parts.revocations.guard(parts.fence.guard(std::move(routes)));
 }
 
 }  // namespace ballast::agent

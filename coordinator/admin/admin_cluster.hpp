@@ -42,6 +42,8 @@ struct AdminCluster {
     KafkaAdmin* kafka = nullptr;  // If it is set, a pass over the declarations uses it for Kafka.
     // The event is written when the call returns, so it survives a crash after that.
     std::function<void(const std::string&)> record_event = [](const std::string&) {};
+    // Names who asked for this call. Its events from then on have that name in their field `by`.
+    std::function<void(const std::string&)> name_caller = [](const std::string&) {};
 };
 
 std::vector<BrokerAgent> broker_agents(const AdminCluster& cluster);

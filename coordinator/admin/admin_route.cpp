@@ -6,6 +6,7 @@
 
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
+#include "coordinator/admin/tokens/token_revocation.hpp"
 #include "coordinator/model/agentless_errors.hpp"
 
 namespace ballast {
@@ -39,7 +40,10 @@ Result<AdminAnswer> call_route(const AdminRoute& route, const AdminCluster& clus
     if (!body.isObject()) {
         return fail(ErrorKind::invalid, "the request must be a JSON object");
     }
-    return route.handler(cluster, {.http = request, .body = std::move(body)});
+    const AdminRequest asked{.http = request, .body = std::move(body)};
+    TRY(auto answer, route.handler(cluster, asked));
+    note_handout(cluster, route.api.id, asked, answer);
+    return answer;
 }
 
 const std::vector<AdminRoute>& admin_routes() {

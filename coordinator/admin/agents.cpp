@@ -5,10 +5,13 @@
 #include <mutex>
 
 #include "common/base/files.hpp"
+#include "common/cluster/operator_access.hpp"
 #include "coordinator/model/agentless_errors.hpp"
+#include "coordinator/pki/certificate_look.hpp"
 #include "coordinator/pki/certificates.hpp"
 #include "coordinator/pki/host_operator.hpp"
 #include "coordinator/state/cluster_site.hpp"
+#include "coordinator/state/revocation_file.hpp"
 
 namespace ballast {
 
@@ -36,9 +39,10 @@ Result<agent_api::Agents> agents_of(const ClusterFolder& folder) {
     return agents_with(std::move(context));
 }
 
-Result<agent_api::Agents> agents_as_temporary_operator(const ClusterFolder& folder) {
+Result<agent_api::Agents> agents_as_temporary_operator(const ClusterFolder& folder,
+                                                       std::string_view caller) {
     TRY(const auto authority, load_authority(folder));
-    TRY(const auto issued, authority.issue({.name = "operator",
+    TRY(const auto issued, authority.issue({.name = key_holder_subject(caller),
                                             .role = tls::Role::operator_,
                                             .valid_for = std::chrono::minutes{5}}));
     static std::mutex files_in_use;
@@ -59,7 +63,9 @@ Result<agent_api::Agents> agents_as_temporary_operator(const ClusterFolder& fold
 
 Result<agent_api::Agents> operator_agents(const ClusterFolder& folder) {
     auto agents = agents_of(folder);
-    if (agents || is_attached(folder)) {
+    const auto subject = subject_name(read_file(folder.operator_certificate()).value_or(""));
+    if (is_attached(folder) ||
+        (agents && !is_operator_revoked(read_revocations(folder), subject))) {
         return agents;
     }
     agents = agents_as_temporary_operator(folder);

@@ -12,7 +12,8 @@ Result<agent_api::Agents> agents_of(const ClusterFolder& folder);
 agent_api::Agents agents_with(tls::Context context, CoordinatorPlacement placement = {});
 // For a coordinator on a host, which has the CA key but no operator certificate. It issues one that
 // is valid for five minutes and is not kept. Errors: as above.
-Result<agent_api::Agents> agents_as_temporary_operator(const ClusterFolder& folder);
+Result<agent_api::Agents> agents_as_temporary_operator(const ClusterFolder& folder,
+                                                       std::string_view caller = "operator");
 // Whichever of these two works. Errors: refused.
 Result<agent_api::Agents> operator_agents(const ClusterFolder& folder);
 

@@ -7,6 +7,7 @@
 
 #include "common/base/text.hpp"
 #include "common/http/envelope.hpp"
+#include "coordinator/admin/tokens/token_revocation.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -79,7 +80,7 @@ std::expected<http::Peer, http::Response> Access::identify(std::string_view meth
     }
     const auto cookie = cookie_of(headers, options_.cookie);
     if (!cookie) {
-        return connection;
+        return is_valid(connection.name, connection.role) ? connection : nobody;
     }
     const auto session = session_of(headers);
     if (!session) {
@@ -92,16 +93,25 @@ std::expected<http::Peer, http::Response> Access::identify(std::string_view meth
                       is_page && session->reads_records, true};
 }
 
+bool Access::is_valid(std::string_view subject, http::Role role) {
+    return role != http::Role::operator_ || tokens_ == nullptr ||
+           tokens_->accepts_certificate(subject);
+}
+
 bool Access::is_session(const HeaderMap& headers) const {
     return !headers.contains("authorization") && cookie_of(headers, options_.cookie);
 }
 
-std::string Access::make_link(const http::Request& request) {
+std::string Access::make_link(const http::Request& request, bool reads_records) {
     const bool by_token = request.headers.contains("authorization");
     const auto token = by_token ? token_of(request.headers) : std::nullopt;
-    return sessions_.make_link({.name = request.peer.name,
-                                .role = std::min(request.peer.role, http::Role::operator_),
-                                .token_digest = token ? token->digest : std::string()});
+    // A session ends with the certificate that it comes from, so it keeps the whole subject.
+    const auto subject = request.parameters.find(kCallerSubject);
+    return sessions_.make_link(
+        {.name = subject == request.parameters.end() ? request.peer.name : subject->second,
+         .role = std::min(request.peer.role, http::Role::operator_),
+         .token_digest = token ? token->digest : std::string(),
+         .reads_records = reads_records});
 }
 
 std::optional<Login> Access::log_in(std::string_view link) {
@@ -147,14 +157,15 @@ std::optional<Grant> Access::session_of(const HeaderMap& headers) {
     const auto secret = cookie_of(headers, options_.cookie);
     auto grant = secret ? sessions_.find(*secret) : std::nullopt;
     if (!grant || grant->token_digest.empty()) {
-        return grant;
+        return grant && is_valid(grant->name, grant->role) ? grant : std::nullopt;
     }
     const auto token = tokens_->find_digest(grant->token_digest);
     if (!token) {
         return std::nullopt;
     }
     grant->role = std::min(grant->role, token->role);
-    grant->reads_records = token->reads_records;
+    grant->reads_records =
+        token->reads_records || (grant->reads_records && grant->role >= http::Role::operator_);
     return grant;
 }
 

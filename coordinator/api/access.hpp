@@ -49,7 +49,7 @@ class Access {
 
     // Returns a login link with the caller's role, but at most that of an operator. A session must
     // not call this.
-    std::string make_link(const http::Request& request);
+    std::string make_link(const http::Request& request, bool reads_records = false);
     // Its cookie is the whole value of Set-Cookie; empty where the link is of no use (any more).
     std::optional<Login> log_in(std::string_view link);
     // Ends the session of a request that identify() has accepted. Returns the value of Set-Cookie.
@@ -62,6 +62,7 @@ class Access {
     Sessions sessions_;
 
     std::string set_cookie(std::string_view value, std::chrono::seconds life) const;
+    bool is_valid(std::string_view subject, http::Role role);
     bool is_host_allowed(const HeaderMap& headers) const;
     std::optional<Token> token_of(const HeaderMap& headers);
     std::optional<Grant> session_of(const HeaderMap& headers);

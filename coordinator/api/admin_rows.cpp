@@ -112,6 +112,7 @@ boost::asio::awaitable<http::Response> serve_admin(ApiParts& parts, const AdminR
     // The worker records the event, because this coroutine ends early if the server stops. It also
     // writes the text, which would delay the event loop.
     const auto work = [&](const AdminCluster& cluster) {
+        cluster.name_caller(request.peer.name.empty() ? request.peer.address : request.peer.name);
         answer = call_for_client(route, cluster, request);
         if (answer && !route.api.answer.empty() && !shows_stalls) {
             answer->bytes = http::json_response(std::exchange(answer->body, {})).body;

@@ -12,7 +12,8 @@ struct Grant {
     http::Role role = http::Role::none;
     // Of the token that it comes from, and ends with; empty: of a certificate.
     std::string token_digest;
-    bool reads_records = false;  // This is not stored, but taken from the token for each request.
+    // This is not stored, so after a restart a session has it only if its token does.
+    bool reads_records = false;
     bool operator==(const Grant&) const = default;
 };
 

@@ -3,6 +3,7 @@
 #include "common/agent_api/at_once.hpp"
 #include "common/base/advice.hpp"
 #include "common/base/json.hpp"
+#include "common/cluster/operator_access.hpp"
 #include "common/http/envelope.hpp"
 #include "coordinator/admin/admin_cluster.hpp"
 #include "coordinator/admin/agents.hpp"
@@ -172,6 +173,11 @@ boost::asio::awaitable<Result<api::NodeCommand>> command_node(ApiParts& parts, V
         // An agent lets only an operator start a node that was stopped on purpose. A stop needs the
         // same certificate, so that the coordinator never stops a node that it cannot start.
         agents = operator_agents(cluster.folder);
+        // The node's events name whoever the certificate names.
+        if (agents && request.peer.name != kDefaultOperator) {
+            agents =
+                agents_as_temporary_operator(cluster.folder, request.peer.name).value_or(*agents);
+        }
         return std::string();
     }));
     if (!nodes || !agents) {
@@ -181,7 +187,8 @@ boost::asio::awaitable<Result<api::NodeCommand>> command_node(ApiParts& parts, V
     CO_TRY(const auto command, checked_node_command(parts, verb, name, body));
     Result<agent_api::CommandState> state;
     const auto checked = parts.clock.steady();
-    CO_TRY_VOID(co_await parts.administer([&](const AdminCluster& /*cluster*/) {
+    CO_TRY_VOID(co_await parts.administer([&](const AdminCluster& cluster) {
+        cluster.name_caller(request.peer.name);
         // An operation could begin while the command waits for a worker thread.
         if (verb == Verb::stop && parts.clock.steady() - checked > std::chrono::milliseconds{250}) {
             state = fail(ErrorKind::refused,

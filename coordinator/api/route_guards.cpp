@@ -6,9 +6,11 @@
 #include <utility>
 
 #include "common/base/json_values.hpp"
+#include "common/cluster/operator_access.hpp"
 #include "common/document/document.hpp"
 #include "common/document/secrets.hpp"
 #include "common/http/envelope.hpp"
+#include "coordinator/admin/tokens/token_revocation.hpp"
 #include "coordinator/plan/changes/generations.hpp"
 
 namespace ballast::coordinator {
@@ -22,6 +24,12 @@ net::awaitable<Result<void>> refuse_stream(Error error) {
     co_return std::unexpected(std::move(error));
 }
 
+// Handlers see the caller's name. Only the checks of its access need the whole subject.
+void name_caller(Request& request) {
+    request.parameters[kCallerSubject] = request.peer.name;
+    request.peer.name = name_in_subject(request.peer.name);
+}
+
 // Refuses a query that is not as the operation says, before its handler sees it.
 void check_queries(ApiOperation& operation) {
     for (const auto& parameter : operation.query) {
@@ -33,6 +41,7 @@ void check_queries(ApiOperation& operation) {
     if (auto* whole = std::get_if<http::Handler>(&handler)) {
         handler = http::Handler(
             [parameters = operation.query, inner = std::move(*whole)](Request request) {
+                name_caller(request);
                 const auto checked = check_query(parameters, request);
                 return checked ? inner(std::move(request))
                                : answer_now(http::error_response(checked.error()));
@@ -41,6 +50,7 @@ void check_queries(ApiOperation& operation) {
         handler = http::StreamHandler([parameters = operation.query,
                                        inner = std::move(std::get<http::StreamHandler>(handler))](
                                           Request request, http::BodyWriter& body) {
+            name_caller(request);
             const auto checked = check_query(parameters, request);
             return checked ? inner(std::move(request), body) : refuse_stream(checked.error());
         });

@@ -196,8 +196,14 @@ net::awaitable<Response> post_roll_plan(ApiParts& parts, Request request) {
 }
 
 net::awaitable<Response> post_login_link(ApiParts& parts, Request request) {
+    // An operator could also create a token that has this right.
+    const bool reads_records = flag(request, "read_records");
+    if (reads_records && request.peer.role < http::Role::operator_ && !request.peer.reads_records) {
+        co_return http::error_response(
+            403, "FORBIDDEN", "only an operator can give a login the right to read records");
+    }
     Json::Value out;
-    out["path"] = "/login?once=" + parts.access.make_link(request);
+    out["path"] = "/login?once=" + parts.access.make_link(request, reads_records);
     out["expires_in_seconds"] = Json::Int64{std::chrono::seconds(Sessions::kLinkLife).count()};
     co_return http::json_response(out, 201);
 }
@@ -358,6 +364,8 @@ ApiOperation login_links(ApiParts& parts) {
     operation.route.only_reads = true;  // of the cluster: who may look may also look by a browser
     operation.status = 201;
     operation.refusals = {409};
+    operation.query = {{"read_records", ParameterType::boolean,
+                        "Let the login read records. It needs the role `operator`."}};
     operation.session_refusal = "SESSION_MAKES_NO_LINK";
     return operation;
 }

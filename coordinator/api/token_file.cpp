@@ -14,7 +14,9 @@
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
+#include "common/cluster/operator_access.hpp"
 #include "coordinator/admin/tokens/named_tokens.hpp"
+#include "coordinator/state/revocation_file.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -108,6 +110,15 @@ Result<std::vector<Token>> parse_tokens(std::string_view text) {
     return tokens;
 }
 
+TokenFile::Stamp TokenFile::Stamp::of(const struct stat& status) {
+    return {.device = status.st_dev,
+            .inode = status.st_ino,
+            .mode = status.st_mode,
+            .size = status.st_size,
+            .modified = status.st_mtim,
+            .changed = status.st_ctim};
+}
+
 bool TokenFile::Stamp::operator==(const Stamp& other) const {
     return device == other.device && inode == other.inode && mode == other.mode &&
            size == other.size && same(modified, other.modified) && same(changed, other.changed);
@@ -116,7 +127,31 @@ bool TokenFile::Stamp::operator==(const Stamp& other) const {
 TokenFile::TokenFile(const std::filesystem::path& file)
     : sources_{Source{.file = file},
                Source{.file = named_tokens_file({file.parent_path().parent_path()}),
-                      .is_named = true}} {}
+                      .is_named = true}},
+      root_(file.parent_path().parent_path()) {}
+
+const Revocations& TokenFile::revoked() {
+    struct stat status{};
+    if (::stat((root_ / kRevocationsPath).c_str(), &status) == 0 &&
+        revoked_stamp_ != Stamp::of(status)) {
+        revoked_stamp_ = Stamp::of(status);
+        auto list = read_revocations({root_});
+        std::erase_if(list, [](const auto& entry) { return !is_token_subject(entry.first); });
+        merge_revocations(revoked_, list);
+    }
+    return revoked_;
+}
+
+bool TokenFile::accepts_certificate(std::string_view subject) {
+    bool has_token = !is_token_subject(subject);
+    for (auto& source : sources_) {
+        source.refresh();
+        has_token = has_token || std::ranges::any_of(source.tokens, [&](const Token& token) {
+                        return token_subject(token.name, token.digest) == subject;
+                    });
+    }
+    return has_token && !is_operator_revoked(revoked(), subject);
+}
 
 std::optional<Token> TokenFile::find(std::string_view token) {
     return find_digest(sha256_hex(token));
@@ -133,7 +168,7 @@ std::optional<Token> TokenFile::find_digest(std::string_view digest) {
             }
         }
     }
-    return found;
+    return found && is_token_revoked(revoked(), digest) ? std::nullopt : found;
 }
 
 std::string TokenFile::problem() {
@@ -158,12 +193,7 @@ void TokenFile::Source::refresh() {
         stamp.reset();
         return;
     }
-    const Stamp current{.device = status.st_dev,
-                        .inode = status.st_ino,
-                        .mode = status.st_mode,
-                        .size = status.st_size,
-                        .modified = status.st_mtim,
-                        .changed = status.st_ctim};
+    const auto current = Stamp::of(status);
     if (stamp == current) {
         return;
     }

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "common/base/result.hpp"
+#include "common/cluster/revocations.hpp"
 #include "common/http/message.hpp"
 
 namespace ballast::coordinator {
@@ -40,6 +41,9 @@ class TokenFile {
     std::optional<Token> find(std::string_view token);
     // A token that was found before, as it is now; empty where it was taken out.
     std::optional<Token> find_digest(std::string_view digest);
+    // Whether an operator certificate with this common name is neither revoked nor without its
+    // token.
+    bool accepts_certificate(std::string_view subject);
     // Why a file cannot be used; empty if both can.
     std::string problem();
 
@@ -52,6 +56,7 @@ class TokenFile {
         off_t size = 0;
         timespec modified{};
         timespec changed{};
+        static Stamp of(const struct stat& status);
         bool operator==(const Stamp& other) const;
     };
 
@@ -67,6 +72,11 @@ class TokenFile {
     };
 
     std::array<Source, 2> sources_;
+    std::filesystem::path root_;
+    std::optional<Stamp> revoked_stamp_;
+    Revocations revoked_;  // Only the entries of tokens. A lost file takes none away.
+
+    const Revocations& revoked();
 };
 
 }  // namespace ballast::coordinator

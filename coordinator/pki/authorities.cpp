@@ -7,6 +7,7 @@
 #include <array>
 #include <utility>
 
+#include "common/cluster/operator_access.hpp"
 #include "common/tls/authority.hpp"
 #include "coordinator/pki/certificate_look.hpp"
 
@@ -109,8 +110,9 @@ Result<tls::Credentials> credentials_of_next_authority(const ClusterFolder& fold
     TRY(auto key, read_file(next_key(folder)));
     const auto authority = tls::Authority::load(authorities.others.back(), key);
     OPENSSL_cleanse(key.data(), key.size());
-    return authority ? authority->issue({.name = "operator", .role = tls::Role::operator_})
-                     : std::unexpected(authority.error());
+    return authority
+               ? authority->issue({.name = key_holder_subject(), .role = tls::Role::operator_})
+               : std::unexpected(authority.error());
 }
 
 bool is_of_any(std::string_view certificate, const std::vector<std::string>& authorities) {

@@ -42,6 +42,17 @@ Result<CertificateLook> look_at_certificate(std::string_view certificate, std::s
     return look;
 }
 
+std::string subject_name(std::string_view certificate) {
+    const auto leaf = tls::parse_certificate(certificate);
+    std::array<char, 256> name{};
+    if (leaf) {
+        X509_NAME_get_text_by_NID(X509_get_subject_name(leaf.get()), NID_commonName, name.data(),
+                                  static_cast<int>(name.size()));
+    }
+    ERR_clear_error();
+    return name.data();
+}
+
 bool has_names(std::string_view certificate, const std::vector<std::string>& names) {
     const auto leaf = tls::parse_certificate(certificate);
     return leaf && std::ranges::all_of(names, [&leaf](const std::string& name) {

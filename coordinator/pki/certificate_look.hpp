@@ -23,6 +23,9 @@ Result<CertificateLook> look_at_certificate(std::string_view certificate, std::s
 // Whether it is good for all of these host names and IP addresses.
 bool has_names(std::string_view certificate, const std::vector<std::string>& names);
 
+// Its common name. Empty if the text is no certificate.
+std::string subject_name(std::string_view certificate);
+
 // A short digest of its public key, which a renewal keeps. Empty if the text is no certificate.
 std::string key_fingerprint(std::string_view certificate);
 

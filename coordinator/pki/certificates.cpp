@@ -8,6 +8,7 @@
 
 #include "common/base/files.hpp"
 #include "common/base/units.hpp"
+#include "common/cluster/operator_access.hpp"
 #include "common/document/listeners.hpp"
 #include "common/tls/lifetimes.hpp"
 #include "coordinator/pki/authorities.hpp"
@@ -201,7 +202,10 @@ Result<int> ensure_certificates(const ClusterFolder& folder, const std::string& 
     }
     TRY(const auto ca_certificate, read_file(folder.ca_certificate()));
     TRY(auto issuer, make_issuer(folder, now, calls));
-    TRY_VOID(issuer.ensure({.name = "operator", .role = tls::Role::operator_},
+    // A renewal must not change whose certificate it is.
+    const auto subject = subject_name(read_file(folder.operator_certificate()).value_or(""));
+    TRY_VOID(issuer.ensure({.name = is_token_subject(subject) ? subject : kDefaultOperator,
+                            .role = tls::Role::operator_},
                            folder.operator_certificate(), folder.operator_key()));
     TRY_VOID(ensure_coordinator(issuer, folder, coordinator_address, calls));
     for (const auto& node : nodes) {

@@ -2,14 +2,18 @@
 
 #include <json/value.h>
 
+#include "common/base/bytes.hpp"
 #include "common/base/json.hpp"
 #include "common/cluster/desired_state.hpp"
+#include "common/cluster/operator_access.hpp"
 #include "common/tls/lifetimes.hpp"
 #include "coordinator/pki/authorities.hpp"
 #include "coordinator/pki/certificate_look.hpp"
 #include "coordinator/pki/certificates.hpp"
 #include "coordinator/state/file_lock.hpp"
+#include "coordinator/state/handouts.hpp"
 #include "coordinator/state/owned_files.hpp"
+#include "coordinator/state/revocation_file.hpp"
 
 namespace ballast {
 namespace {
@@ -26,12 +30,20 @@ Result<std::string> address_of_coordinator(const ClusterFolder& folder) {
 }
 
 // A replaced coordinator has an outdated CA, and another cluster of this name has another token.
-Result<bool> has_current_coordinator(const ClusterFolder& folder, const ClusterFolder& home) {
+// Once the default token has been replaced, the old token or the CA identifies the cluster.
+Result<bool> has_current_coordinator(const ClusterFolder& folder, const ClusterFolder& home,
+                                     const Revocations& revoked) {
     TRY(const auto token, read_file(home.coordinator_token()));
-    TRY(const auto own_token, read_file(folder.coordinator_token()));
+    TRY(const auto own_token, read_default_token(folder));
+    TRY(const auto trusted, read_file(home.ca_certificate()));
+    const auto subject = subject_name(read_file(folder.operator_certificate()).value_or(""));
+    const bool follows_default = was_default_revoked(revoked) &&
+                                 name_in_subject(subject) == kDefaultOperator &&
+                                 (is_token_revoked(revoked, sha256_hex(own_token)) ||
+                                  read_file(folder.ca_certificate()) == trusted);
     TRY(const auto address, address_of_coordinator(home));
     const auto placement = load_placement(home.root);
-    return token.contains(own_token.substr(0, own_token.find('\n'))) &&
+    return (token.contains(':' + own_token) || follows_default) &&
            address_of_coordinator(folder) == address &&
            (placement.number == 0 || placement.address == address);
 }
@@ -46,7 +58,8 @@ Result<void> renew_from_host(const ClusterFolder& folder, WallTime now) {
     // A restored directory has no link.
     const ClusterFolder home{read_file(host_link(folder))
                                  .value_or("/var/lib/ballast/" + folder.root.filename().string())};
-    if (!has_current_coordinator(folder, home).value_or(false)) {
+    const auto revoked = read_revocations(home);
+    if (!has_current_coordinator(folder, home, revoked).value_or(false)) {
         return {};
     }
     TRY(const auto authority, load_authority(home));
@@ -56,16 +69,24 @@ Result<void> renew_from_host(const ClusterFolder& folder, WallTime now) {
     TRY(const auto lock,
         FileLock::wait_for(folder.coordinator().run() / "renewal.lock", std::chrono::seconds{5}));
     TRY_VOID(update_file_durably(folder.ca_certificate(), trusted, kPrivateFile));
+    std::string subject = kDefaultOperator;
+    if (was_default_revoked(revoked)) {
+        subject = key_holder_subject();
+        TRY(const auto token, read_file(home.coordinator_token()));
+        TRY_VOID(update_file_durably(folder.coordinator_token(), token, kPrivateFile));
+    }
+    const auto present = subject_name(read_file(folder.operator_certificate()).value_or(""));
     const auto look =
         look_at_certificate(read_file(folder.operator_certificate()).value_or(""),
                             read_file(folder.operator_key()).value_or(""), authorities.signing);
-    if (look && look->has_its_key && look->is_of_authority && !is_renewal_due(*look, now)) {
+    if (look && look->has_its_key && look->is_of_authority && !is_renewal_due(*look, now) &&
+        !is_operator_revoked(revoked, present)) {
         return {};
     }
     // After a crash between these two files, the next call finds that they do not match.
     TRY(const auto lifetime, tls::own_lifetime());
     TRY(const auto issued,
-        authority.issue({.name = "operator", .role = tls::Role::operator_, .valid_for = lifetime}));
+        authority.issue({.name = subject, .role = tls::Role::operator_, .valid_for = lifetime}));
     TRY_VOID(write_file_durably(folder.operator_key(), issued.key, kPrivateFile));
     return write_file_durably(folder.operator_certificate(), issued.certificate, kPrivateFile);
 }

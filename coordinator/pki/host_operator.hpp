@@ -10,8 +10,8 @@ namespace ballast {
 // Records that the coordinator of the CLI's `folder` is installed in `home`. Errors: io.
 Result<void> link_to_host(const ClusterFolder& folder, const ClusterFolder& home);
 
-// Updates the trusted CAs and the operator certificate if necessary. It does nothing unless this
-// host has the cluster's current coordinator. Errors: io, invalid, timed_out.
+// Updates the trusted CAs, the default token and the operator certificate if necessary. It does
+// nothing unless this host has the cluster's current coordinator. Errors: io, invalid, timed_out.
 Result<void> renew_from_host(const ClusterFolder& folder, WallTime now);
 
 }  // namespace ballast

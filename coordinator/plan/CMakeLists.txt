@@ -7,7 +7,7 @@ ballast_library(coordinator_plan
     changes/super_users.cpp changes/upgrade_notes.cpp
     health/causes.cpp health/client_errors.cpp health/disk_findings.cpp health/failing_nodes.cpp
     health/lost_majority.cpp health/maintenance_advice.cpp health/node_findings.cpp
-    health/planned_restarts.cpp health/rack_failure.cpp health/revocation_proofs.cpp
+    health/planned_restarts.cpp health/rack_failure.cpp health/operator_proofs.cpp health/revocation_proofs.cpp
     health/slow_brokers.cpp health/stray_rules.cpp health/trouble.cpp health/verdict.cpp
     placement/move_checks.cpp
     stops/controller_rule.cpp stops/departures.cpp stops/evictions.cpp stops/node_rule.cpp

@@ -3,5 +3,5 @@ ballast_library(coordinator_state
     file_lock.cpp helm_release.cpp replication_choice.cpp revisions.cpp backup_file.cpp
     declarations_file.cpp owned_files.cpp removed_nodes.cpp state_files.cpp backup_schedule.cpp
     cluster_site.cpp directory_migration.cpp foreign_directory.cpp newest_version.cpp
-    revocation_file.cpp
+    handouts.cpp revocation_file.cpp
   DEPS ballast_coordinator_model ballast_document ballast_kafka jsoncpp_lib PkgConfig::libarchive)

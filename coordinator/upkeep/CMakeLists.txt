@@ -3,5 +3,5 @@ ballast_library(coordinator_upkeep_rules
   DEPS ballast_coordinator_agents ballast_kafka ballast_coordinator_operations jsoncpp_lib)
 ballast_library(coordinator_upkeep IO
   SOURCES canary_keeper.cpp declarations_keeper.cpp registration_keeper.cpp revocation_keeper.cpp settings_keeper.cpp state_keeper.cpp
-    backup_keeper.cpp disk_keeper.cpp certificate_keeper.cpp expiry_findings.cpp healing_keeper.cpp leak_keeper.cpp lost_users_keeper.cpp open_access_notice.cpp slow_broker_keeper.cpp stored_settings.cpp
+    backup_keeper.cpp disk_keeper.cpp certificate_keeper.cpp expiry_findings.cpp healing_keeper.cpp leak_keeper.cpp lost_users_keeper.cpp open_access_notice.cpp operator_keeper.cpp slow_broker_keeper.cpp stored_settings.cpp
   DEPS ballast_admin ballast_coordinator_operation_runner ballast_coordinator_store ballast_coordinator_upkeep_rules)

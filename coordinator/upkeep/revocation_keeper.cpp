@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "common/cluster/operator_access.hpp"
 #include "common/cluster/revocations.hpp"
 #include "common/net/blocking.hpp"
 #include "common/net/pause.hpp"
@@ -58,7 +59,7 @@ class RevocationKeeper {
         const auto found = co_await run_blocking(parts_.disk, [this, now] {
             auto list = read_revocations(folder_);
             drop_expired_revocations(list, now);
-            return std::pair(revocations_digest(list), list.empty());
+            return std::pair(revocations_digest(list), !revokes_kafka_users(list));
         });
         digest_ = found.first;
         is_empty_ = found.second;

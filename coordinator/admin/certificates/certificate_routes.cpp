@@ -8,6 +8,7 @@
 #include "coordinator/admin/admin_route.hpp"
 #include "coordinator/admin/certificates/renewed_certificates.hpp"
 #include "coordinator/admin/certificates/rotation.hpp"
+#include "coordinator/admin/tokens/token_revocation.hpp"
 #include "coordinator/pki/certificates.hpp"
 
 namespace ballast {
@@ -42,12 +43,12 @@ Result<AdminAnswer> sign_for_operator(const AdminCluster& cluster, const AdminRe
     }
     TRY(const auto lock, lock_state(cluster.folder));
     TRY_VOID(check_rotation(cluster, {}));  // the CA has its key and has not expired
+    TRY(const auto subject, subject_of_caller(cluster.folder, request.http));
     AdminAnswer answer;
     TRY(answer.body["certificate"],
-        sign_certificate(
-            cluster.folder,
-            {.name = "operator", .role = tls::Role::operator_, .signing_request = text},
-            SystemClock().wall()));
+        sign_certificate(cluster.folder,
+                         {.name = subject, .role = tls::Role::operator_, .signing_request = text},
+                         SystemClock().wall()));
     answer.event = "issued an operator certificate";
     return answer;
 }

@@ -8,8 +8,10 @@
 #include "common/base/json.hpp"
 #include "common/base/json_array.hpp"
 #include "common/base/text.hpp"
+#include "common/cluster/operator_access.hpp"
 #include "coordinator/admin/admin_route.hpp"
 #include "coordinator/admin/tokens/named_tokens.hpp"
+#include "coordinator/admin/tokens/token_revocation.hpp"
 #include "coordinator/contract/messages.hpp"
 #include "coordinator/operations/journal/staged.hpp"
 
@@ -73,6 +75,7 @@ Result<AdminAnswer> create_token(const AdminCluster& cluster, const AdminRequest
 
     TRY(const auto lock, lock_state(cluster.folder));
     TRY(auto tokens, read_named_tokens(cluster.folder));
+    TRY_VOID(subject_of_caller(cluster.folder, request.http));
     TRY_VOID(check_room_for(token.name, tokens));
     tokens.push_back(token);
     TRY_VOID(write_named_tokens(cluster.folder, tokens));
@@ -101,30 +104,10 @@ Result<AdminAnswer> list_tokens(const AdminCluster& cluster, const AdminRequest&
 
 Result<AdminAnswer> revoke_token(const AdminCluster& cluster, const AdminRequest& request) {
     const auto& name = request.http.parameters.at("name");
-    TRY_VOID(check_token_name(name));
-    TRY(const auto lock, lock_state(cluster.folder));
-    TRY(auto tokens, read_named_tokens(cluster.folder));
-    const auto found = std::ranges::find(tokens, name, &NamedToken::name);
-    if (found == tokens.end()) {
-        // This completes an earlier revocation that could not be saved.
-        TRY_VOID(cluster.save_secrets());
-        return fail(ErrorKind::not_found,
-                    fmt::format("there is no token named {}; run `ballast token list` to see the "
-                                "tokens",
-                                name));
+    if (name != kDefaultOperator) {
+        TRY_VOID(check_token_name(name));
     }
-    AdminAnswer answer{.body = describe_token(*found), .event = "revoked the API token " + name};
-    tokens.erase(found);
-    TRY_VOID(write_named_tokens(cluster.folder, tokens));
-    if (const auto saved = cluster.save_secrets(); !saved) {
-        return fail(ErrorKind::io,
-                    fmt::format("the token {0} is revoked, but would work again after a restart of "
-                                "the coordinator, because the change could not be saved: {1}; "
-                                "repeat `ballast token revoke {0}` until it reports that there is "
-                                "no such token",
-                                name, saved.error().message));
-    }
-    return answer;
+    return end_access(cluster, request);
 }
 
 Result<AdminAnswer> get_caller(const AdminCluster& /*cluster*/, const AdminRequest& request) {
@@ -147,10 +130,16 @@ std::vector<AdminRoute> token_routes() {
                               "NewToken", "TokenRequest");
     create.api.status = 201;
     create.api.session_refusal = "SESSION_MAKES_NO_TOKEN";
-    auto revoke =
-        admin_route("DELETE", "/v1/tokens/{name}", revoke_token, "revokeToken",
-                    "Revokes a named API token and ends its browser sessions", "NamedToken");
-    revoke.api.path = {{.name = "name", .description = "The name of the token."}};
+    auto revoke = admin_route(
+        "DELETE", "/v1/tokens/{name}", revoke_token, "revokeToken",
+        "Revokes an API token, its operator certificates and its browser sessions", "RevokedToken");
+    revoke.api.path = {
+        {.name = "name",
+         .description = "The name of the token, or `operator` for the default token."}};
+    revoke.api.query = {
+        {"also", coordinator::ParameterType::text, "More tokens to revoke, separated by commas."},
+        {"keep", coordinator::ParameterType::text,
+         "Tokens that stay valid although a revoked token created them, separated by commas."}};
     std::vector<AdminRoute> routes{std::move(list), std::move(create), std::move(revoke)};
     for (auto& route : routes) {
         route.needs_coordinator_state = true;

@@ -53,11 +53,11 @@ class RecordReader {
 
     Result<void> open(const http::Request& request, const RecordQuery& query) {
         if (!request.peer.reads_records) {
-            return fail(
-                ErrorKind::refused,
-                "reading records needs a token from `ballast token create NAME --role viewer "
-                "--read-records`",
-                "RECORDS_NOT_ALLOWED");
+            return fail(ErrorKind::refused,
+                        "reading records needs a login from `ballast dashboard --read-records`, or "
+                        "a token from `ballast token create NAME --role viewer "
+                        "--read-records`",
+                        "RECORDS_NOT_ALLOWED");
         }
         if (query.offset >= 0 && query.timestamp >= 0) {
             return fail(ErrorKind::invalid, "give either an offset or a timestamp, not both");

@@ -9,6 +9,7 @@
 
 #include "common/agent_api/at_once.hpp"
 #include "common/base/clock.hpp"
+#include "common/cluster/operator_access.hpp"
 #include "common/cluster/revocations.hpp"
 #include "common/kafka/broker_questions.hpp"
 #include "common/kafka/exchange.hpp"
@@ -108,7 +109,7 @@ std::vector<Unenforced> enforce_revocations(const AdminCluster& cluster,
         // The proofs show what a failure means.
         is_delivered = is_delivered || deliver_revocations(cluster, cluster.nodes).has_value();
         const auto list = read_revocations(cluster.folder);
-        if (list.empty()) {
+        if (!revokes_kafka_users(list)) {
             return {};
         }
         auto left = find_unenforced(ask_for_proofs(cluster), revocations_digest(list));

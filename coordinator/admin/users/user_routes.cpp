@@ -55,8 +55,11 @@ Result<AdminAnswer> export_secrets(const AdminCluster& cluster, const AdminReque
     TRY(const auto lock, lock_state(cluster.folder));
     TRY(const auto files, read_state_files(cluster.folder));
     (void)record_ca_export(cluster.folder);  // A full disk must not prevent a backup.
-    return AdminAnswer{.body = encode_owned_files(files),
-                       .event = "exported the keys and credentials"};
+    auto body = encode_owned_files(files);
+    if (const auto tokens = files.find("coordinator/token"); tokens != files.end()) {
+        body["default_tokens"] = tokens->second;
+    }
+    return AdminAnswer{.body = std::move(body), .event = "exported the keys and credentials"};
 }
 
 }  // namespace

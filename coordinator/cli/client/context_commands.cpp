@@ -7,6 +7,8 @@
 #include <cstdlib>
 
 #include "common/base/json.hpp"
+#include "common/cluster/operator_access.hpp"
+#include "common/tls/signing_request.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/contexts.hpp"
 #include "coordinator/cli/client/pod_command.hpp"
@@ -14,10 +16,13 @@
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/table.hpp"
+#include "coordinator/host/client/coordinator_client.hpp"
 #include "coordinator/host/install/machine_prepare.hpp"
+#include "coordinator/pki/certificate_look.hpp"
 #include "coordinator/platform/hosts/admin_files.hpp"
 #include "coordinator/platform/hosts/joined_hosts.hpp"
 #include "coordinator/state/cluster_index.hpp"
+#include "coordinator/state/handouts.hpp"
 #include "coordinator/state/helm_release.hpp"
 
 namespace ballast::cli {
@@ -121,7 +126,47 @@ int run_context_remove(const Reader& read, const ClusterChoice& /*choice*/, Term
     return removed ? 0 : report_error(terminal, removed.error());
 }
 
-Result<void> export_context(const std::string& file, const ClusterChoice& choice) {
+// Puts a new key into `files`, with a certificate that belongs to the token of `coordinator`.
+Result<void> add_operator_pair(const Coordinator& coordinator, StateFiles& files) {
+    TRY(auto request, tls::make_signing_request({kDefaultOperator}, tls::KeyKind::ec));
+    TRY(const auto answer,
+        ask_coordinator(coordinator,
+                        {.method = "POST",
+                         .target = "/v1/certificates/operator",
+                         .body = to_json(json_object({{"signing_request", request.text}}))}));
+    TRY(files[file_name::kOperatorCertificatePath], JsonView(answer).string("certificate"));
+    files[file_name::kOperatorKeyPath] = std::move(request.key);
+    return {};
+}
+
+Result<void> write_own_bundle(const std::string& file, const std::string& person,
+                              Coordinator coordinator, StateFiles files) {
+    const auto exporter = coordinator;
+    TRY(const auto created,
+        ask_coordinator(exporter,
+                        {.method = "POST",
+                         .target = "/v1/tokens",
+                         .body = to_json(json_object({{"name", person}, {"role", "operator"}}))}));
+    const auto written = [&]() -> Result<void> {
+        TRY(coordinator.token, JsonView(created).string("token"));
+        TRY_VOID(add_operator_pair(coordinator, files));
+        if (!is_token_subject(subject_name(files[file_name::kOperatorCertificatePath]))) {
+            return fail(ErrorKind::refused,
+                        "the coordinator is too old to issue a certificate that can be revoked; "
+                        "run `ballast update` on its host",
+                        "COORDINATOR_OUTDATED");
+        }
+        files["coordinator/token"] = "operator:" + coordinator.token + "\n";
+        return write_machine_archive(file, coordinator.cluster, files);
+    }();
+    if (!written) {  // Nobody has the secret, so the token would only block the name.
+        (void)ask_coordinator(exporter, {.method = "DELETE", .target = "/v1/tokens/" + person});
+    }
+    return written;
+}
+
+Result<void> export_context(const std::string& file, const std::string& person,
+                            const ClusterChoice& choice) {
     TRY(const auto cluster, find_nodes(choice, {}));
     if (!is_on_machines(cluster.folder)) {
         return fail(ErrorKind::refused,
@@ -130,21 +175,39 @@ Result<void> export_context(const std::string& file, const ClusterChoice& choice
     if (is_present(file)) {
         return fail(ErrorKind::refused, file + " already exists; choose another name");
     }
+    TRY(auto coordinator, find_coordinator(cluster.folder));  // It may renew the files.
     TRY(auto files, read_state_files(cluster.folder));
     TRY(files[file_name::kNodes],
         read_file(cluster.folder.node(cluster.nodes.front().name).nodes()));
-    return write_machine_archive(file, cluster.nodes.front().cluster,
-                                 operator_files_in(std::move(files)));
+    files = operator_files_in(std::move(files));
+    if (!person.empty()) {
+        return write_own_bundle(file, person, std::move(coordinator), std::move(files));
+    }
+    // Without the coordinator, only a certificate that is shared anyway may be copied.
+    const bool is_shared =
+        subject_name(files[file_name::kOperatorCertificatePath]) == kDefaultOperator;
+    TRY(coordinator.token, read_default_token(cluster.folder));
+    coordinator.has_named_token = false;
+    if (auto added = add_operator_pair(coordinator, files);
+        !added && (!is_shared || added.error().code == "UNAUTHENTICATED")) {
+        return added;
+    }
+    return write_machine_archive(file, cluster.nodes.front().cluster, files);
 }
 
 Result<int> run_context_export(const Reader& read, const ClusterChoice& choice,
                                Terminal& terminal) {
-    TRY_VOID(export_context(read.argument(), choice));
+    const auto person = read.text("for").value_or("");
+    TRY_VOID(export_context(read.argument(), person, choice));
     terminal.result()["file"] = read.argument();
     terminal.write(
         fmt::format("wrote {}, which gives full control of the cluster; import it on another "
                     "workstation with `ballast context add`\n",
                     read.argument()));
+    terminal.write(
+        person.empty()
+            ? "it shares this workstation's token; with --for NAME, a bundle can be revoked alone\n"
+            : fmt::format("`ballast token revoke {}` ends that access\n", person));
     return 0;
 }
 
@@ -154,14 +217,20 @@ CommandSpec context_export_spec() {
         .run = run_context_export,
         .summary = "Write an operator bundle for another workstation",
         .text =
-            "For a cluster on several hosts. The bundle has this workstation's operator key and "
-            "the default API token, but not the CA key.",
+            "For a cluster on several hosts. With --for, the bundle has a new operator token and a "
+            "certificate for the agents, which `ballast token revoke NAME` ends together. Without "
+            "it, the bundle shares this workstation's token. No bundle has the CA key.",
         .arguments = {{.value = value(ValueKind::file, "FILE"), .help = "The bundle to create"}},
-        .options = {result_output()},
-        .examples = {{"ballast context export demo-operator.tar.gz", "Create an operator bundle"}},
+        .options = {{.name = "for",
+                     .value = value(ValueKind::text, "NAME"),
+                     .help = "The administrator who gets the bundle"},
+                    result_output()},
+        .examples = {{"ballast context export alice.tar.gz --for alice",
+                      "Give Alice access of her own"}},
         .exit_codes = {{0, "the bundle was written"},
                        {1, "the cluster does not exist, or the file could not be written"},
-                       {4, "refused: FILE exists, or the cluster does not run on hosts"}}};
+                       {3, "the coordinator is unreachable"},
+                       {4, "refused: FILE or NAME exists, or the cluster does not run on hosts"}}};
 }
 
 CommandSpec context_add_spec() {

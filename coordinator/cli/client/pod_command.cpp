@@ -175,9 +175,13 @@ void print_forwarded_link(FILE* forwarding, Json::Value link, OutputFormat forma
 }
 
 // This process becomes kubectl, so that any signal ends the forwarding. A child prints the link.
-Result<int> forward_dashboard(const Context& context, bool pipes_token, OutputFormat format,
+Result<int> forward_dashboard(const Context& context, const Reader& read, OutputFormat format,
                               Terminal& terminal) {
     KubectlWords ask{"dashboard", "-o", "json"};
+    const bool pipes_token = read.flag("token-stdin");
+    if (read.flag("read-records")) {
+        ask.emplace_back("--read-records");
+    }
     if (pipes_token) {
         ask.emplace_back("--token-stdin");
     }
@@ -257,8 +261,7 @@ int run_in_pod(const Context& context, const Invocation& invocation,
         }
         code = fetch_client_directory(context, Reader(arguments), terminal);
     } else if (arguments.command->path == "dashboard") {
-        code = forward_dashboard(context, Reader(arguments).flag("token-stdin"), invocation.format,
-                                 terminal);
+        code = forward_dashboard(context, Reader(arguments), invocation.format, terminal);
     } else if (arguments.command->path == "node replace" && Reader(arguments).flag("lost-host")) {
         if (invocation.collects_result) {
             terminal.collect_result();

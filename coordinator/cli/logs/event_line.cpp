@@ -41,7 +41,10 @@ std::string event_text(const LogLine& line, std::string_view node, std::size_t n
     for (const std::string& part : {line.code, line.message}) {
         out += part.empty() ? "" : "  " + printable(part);
     }
-    return line.by.empty() ? out : fmt::format("{} (by {})", out, printable(line.by));
+    // The coordinator's messages name their caller themselves.
+    return line.by.empty() || line.kind == "cluster"
+               ? out
+               : fmt::format("{} (by {})", out, printable(line.by));
 }
 
 std::string event_json(const LogLine& line, std::string_view node) {

@@ -46,7 +46,8 @@ Result<void> replace_operator_pair(const ClusterFolder& folder, const tls::Crede
     return finish_operator_pair(folder, calls);
 }
 
-Result<bool> refresh_workstation(const ClusterChoice& choice, const ClusterFolder& folder) {
+Result<bool> refresh_workstation(const ClusterChoice& choice, const ClusterFolder& folder,
+                                 bool is_revoked) {
     TRY(const auto lock, FileLock::take(folder.lock()));
     TRY_VOID(finish_operator_pair(folder));
     TRY(const auto authorities, call_admin(choice, {.path = "/v1/certificates/ca"}));
@@ -59,7 +60,7 @@ Result<bool> refresh_workstation(const ClusterChoice& choice, const ClusterFolde
         update_file_durably(folder.ca_certificate(), trusted, kPrivateFile));
     TRY(const auto current, read_file(folder.operator_certificate()));
     TRY(const auto look, look_at_certificate(current, "", signing));
-    if (look.is_of_authority && !is_renewal_due(look, SystemClock().wall())) {
+    if (!is_revoked && look.is_of_authority && !is_renewal_due(look, SystemClock().wall())) {
         return false;
     }
     TRY(auto request, tls::make_signing_request({"operator"}, tls::KeyKind::ec));

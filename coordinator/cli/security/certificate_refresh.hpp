@@ -10,9 +10,11 @@
 
 namespace ballast::cli {
 
-// Fetches the trusted CAs, and a certificate for a new key if the operator's expires soon or
-// another CA signs now. True if it fetched a certificate. Errors: those of call_admin(), io.
-Result<bool> refresh_workstation(const ClusterChoice& choice, const ClusterFolder& folder);
+// Fetches the trusted CAs, and a certificate for a new key if the operator's expires soon, is
+// revoked, or another CA signs now. True if it fetched a certificate. Errors: those of
+// call_admin(), io.
+Result<bool> refresh_workstation(const ClusterChoice& choice, const ClusterFolder& folder,
+                                 bool is_revoked = false);
 
 // After a crash, finish_operator_pair() leaves either the old pair or the new one. Errors: io.
 Result<void> replace_operator_pair(const ClusterFolder& folder, const tls::Credentials& pair,

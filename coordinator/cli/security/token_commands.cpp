@@ -4,13 +4,19 @@
 #include "common/base/display_width.hpp"
 #include "common/base/files.hpp"
 #include "common/base/text.hpp"
+#include "common/cluster/operator_access.hpp"
 #include "coordinator/admin/tokens/named_tokens.hpp"
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
+#include "coordinator/cli/security/certificate_refresh.hpp"
+#include "coordinator/pki/certificate_look.hpp"
+#include "coordinator/pki/host_operator.hpp"
 #include "coordinator/state/cluster_index.hpp"
+#include "coordinator/state/cluster_site.hpp"
 #include "coordinator/state/helm_release.hpp"
 
 namespace ballast::cli {
@@ -55,15 +61,70 @@ int run_token_list(const Reader& read, const ClusterChoice& choice, Terminal& te
     return print_or_report(tokens, read.output(), token_page, terminal);
 }
 
+// Whoever replaces the default token keeps access. The coordinator's host needs no help with that.
+Result<void> follow_default_token(const ClusterChoice& choice, const std::string& token) {
+    TRY(const auto folder, find_cluster(choice.name, choice.dir));
+    if (!is_on_machines(folder)) {
+        return {};
+    }
+    (void)renew_from_host(folder, SystemClock().wall());
+    const auto subject = subject_name(read_file(folder.operator_certificate()).value_or(""));
+    if (subject == key_holder_subject() || name_in_subject(subject) != kDefaultOperator) {
+        return {};
+    }
+    if (!token.empty()) {
+        TRY_VOID(write_file_durably(folder.coordinator_token(), "operator:" + token + "\n",
+                                    kPrivateFile));
+    }
+    TRY_VOID(refresh_workstation(choice, folder, true));
+    return {};
+}
+
 Result<int> run_token_revoke(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    // A slash in the name would select another path.
-    TRY(const auto revoked,
-        read.argument().contains('/')
-            ? fail(ErrorKind::invalid, "a token's name cannot contain '/'")
-            : call_admin(choice, {.method = "DELETE", .path = "/v1/tokens/" + read.argument()}));
-    add_to_result(revoked, terminal);
-    terminal.write(
-        fmt::format("revoked the token {} and ended its browser sessions\n", read.argument()));
+    const auto& name = read.argument();
+    if (name.contains('/')) {  // It would select another path.
+        return fail(ErrorKind::invalid, "a token's name cannot contain '/'");
+    }
+    AdminCall call{.method = "DELETE", .path = "/v1/tokens/" + name};
+    for (const char* const option : {"also", "keep"}) {
+        if (const auto names = read.texts(option); !names.empty()) {
+            call.query[option] = join(names, ",");
+        }
+    }
+    TRY(auto answer, call_admin(choice, call));
+    Json::Value token;
+    answer.removeMember("token", &token);
+    add_to_result(answer, terminal);
+    for (const auto& one : answer.get("revoked", text_array(std::vector{name}))) {
+        terminal.write(printable(fmt::format("revoked the token {} and ended its browser sessions",
+                                             one.asString())) +
+                       "\n");
+    }
+    for (const auto& one : answer["fetched"]) {
+        terminal.write(
+            printable(fmt::format("it had fetched {}; replace that with: {}",
+                                  one["what"].asString(), one["replace_with"].asString())) +
+            "\n");
+    }
+    if (name == kDefaultOperator) {
+        terminal.write("what shared bundles fetched before 0.6.0 is not recorded\n");
+        if (const auto followed = follow_default_token(choice, token.asString()); !followed) {
+            print_warning(terminal,
+                          "this workstation needs a new bundle from the coordinator's host: " +
+                              followed.error().message);
+        }
+    }
+    std::vector<std::string> gaps;
+    for (const auto& gap : answer["not_enforced"]) {
+        gaps.push_back(gap.asString());
+    }
+    if (!gaps.empty()) {
+        return fail(ErrorKind::refused,
+                    fmt::format("the token is revoked, but its operator certificate may still "
+                                "work: {}. `ballast health` reports this until it has ended",
+                                join(gaps, "; ")),
+                    "REVOKED_OPERATOR_ACCEPTED");
+    }
     return kExitDone;
 }
 
@@ -153,19 +214,34 @@ CommandSpec token_list_spec() {
 }
 
 CommandSpec token_revoke_spec() {
-    return {.path = "token revoke",
-            .run = run_token_revoke,
-            .summary = "Revoke a named API token",
-            .text =
-                "The token and its browser sessions stop working immediately. Other tokens that "
-                "were created with it stay valid.",
-            .arguments = {{.value = value(ValueKind::text, "NAME"), .help = "The token's name"}},
-            .options = {result_output()},
-            .examples = {{"ballast token revoke alice", "Revoke Alice's token"}},
-            .exit_codes = {{0, "the token was revoked"},
-                           {1, "there is no such token"},
-                           {3, "the coordinator is unreachable"},
-                           {4, "the CLI's token is not an operator's"}}};
+    return {
+        .path = "token revoke",
+        .run = run_token_revoke,
+        .summary = "End the access of a person or program",
+        .text =
+            "The token, its operator certificates and its browser sessions stop working "
+            "immediately, also on open connections. Each token that it created must be named with "
+            "--also or --keep. The result lists the passwords and backups that it fetched.\n"
+            "On hosts, the name `operator` replaces the default token and the certificate that "
+            "shared bundles have. This CLI and the one on the coordinator's host keep their "
+            "access.",
+        .arguments = {{.value = value(ValueKind::text, "NAME"), .help = "The token's name"}},
+        .options = {{.name = "also",
+                     .value = value(ValueKind::text, "TOKEN"),
+                     .help = "Revoke this token, too",
+                     .repeatable = true},
+                    {.name = "keep",
+                     .value = value(ValueKind::text, "TOKEN"),
+                     .help = "Keep this token, which a revoked one created",
+                     .repeatable = true},
+                    result_output()},
+        .examples = {{"ballast token revoke alice --keep grafana",
+                      "Lock Alice out, and keep a token that she created"},
+                     {"ballast token revoke operator", "End all shared operator bundles"}},
+        .exit_codes = {{0, "the coordinator and every agent refuse the credentials"},
+                       {1, "there is no such token"},
+                       {3, "the coordinator is unreachable"},
+                       {4, "refused, or an agent may still accept the certificate"}}};
 }
 
 CommandSpec token_use_spec() {
@@ -178,7 +254,7 @@ CommandSpec token_use_spec() {
             "The command checks the token with the coordinator and stores it in the cluster's "
             "directory with mode 0600. Later commands that use this directory send it instead of "
             "the default token. This does not restrict anyone who can read the directory, because "
-            "it also contains the default token and the operator certificate.",
+            "it also contains its own token and operator certificate.",
         .options = {{.name = "file",
                      .value = value(ValueKind::file, "FILE"),
                      .help = "File that contains the secret; '-' means standard input",

@@ -110,7 +110,10 @@ Result<int> run_dashboard(const Reader& read, const ClusterChoice& choice, Termi
     }
     TRY(auto answer,
         ask_coordinator(coordinator,
-                        {.method = "POST", .target = "/v1/login-links", .body = "{}"}));
+                        {.method = "POST",
+                         .target = read.flag("read-records") ? "/v1/login-links?read_records=true"
+                                                             : "/v1/login-links",
+                         .body = "{}"}));
     answer["url"] = url_of(coordinator) + answer["path"].asString();
     const auto release = release_of(choice);
     if (release && read.output() == OutputFormat::text) {
@@ -222,6 +225,9 @@ CommandSpec dashboard_spec() {
             .options = {{.name = "token-stdin",
                          .value = flag(),
                          .help = "Log in with the token that is on standard input"},
+                        {.name = "read-records",
+                         .value = flag(),
+                         .help = "Also allow reading the records of all topics; for operators"},
                         output({"text", "json", "yaml"})},
             .examples = {{"xdg-open \"$(ballast dashboard)\"", "Open the dashboard in a browser"}},
             .exit_codes = {{0, "the link was printed"}, {3, kNoCoordinator}}};

@@ -27,24 +27,13 @@
 #include "coordinator/host/client/clean_stop.hpp"
 #include "coordinator/platform/hosts/joined_hosts.hpp"
 #include "coordinator/platform/local/coordinator_process.hpp"
+#include "coordinator/state/handouts.hpp"
 #include "coordinator/state/helm_release.hpp"
 
 namespace ballast {
 namespace {
 
 constexpr const char* kHealthPath = "/v1/health";
-
-// Of the first line of ROLE:TOKEN.
-Result<std::string> read_token(const std::filesystem::path& file) {
-    TRY(const auto text, read_file(file));
-    const auto line = trim(std::string_view(text).substr(0, text.find('\n')));
-    const auto colon = line.find(':');
-    if (colon == std::string_view::npos || colon + 1 == line.size()) {
-        return fail(ErrorKind::invalid,
-                    fmt::format("{}: the first line must be ROLE:TOKEN", file.string()));
-    }
-    return std::string(line.substr(colon + 1));
-}
 
 // A damaged file gives an empty token, which the coordinator rejects. An error here would make
 // commands bypass the coordinator, and the default token would record them under another name.
@@ -69,16 +58,16 @@ Error explain_response(const http::Response& response, const Coordinator& coordi
         return in_context(std::move(error),
                           fmt::format("the coordinator of {} is busy", coordinator.cluster));
     }
-    if (!coordinator.has_named_token || (response.status != 401 && response.status != 403)) {
-        return error;
+    if (response.status == 401 && (coordinator.has_named_token || coordinator.context)) {
+        error.message =
+            "the coordinator does not accept this token, because it was revoked or its file cannot "
+            "be read; ask an administrator for a new token or operator bundle";
+    } else if (response.status == 403 && coordinator.has_named_token) {
+        error.message = fmt::format(
+            "the token that `ballast token use` stored does not allow this: {}; run `ballast token "
+            "use --file FILE` with another token",
+            error.message);
     }
-    error.message = fmt::format(
-        "{}; run `ballast token use --file FILE` with another token, or `ballast token use "
-        "--reset` to return to the default token",
-        response.status == 401
-            ? "the coordinator does not accept the token that `ballast token use` stored, because "
-              "it was revoked or its file cannot be read"
-            : "the token that `ballast token use` stored does not allow this: " + error.message);
     return error;
 }
 
@@ -112,7 +101,8 @@ Error explain(Error error, const Coordinator& coordinator) {
     if (error.code == "TLS_FAILED") {
         error.message = fmt::format(
             "this workstation and the coordinator of {0} do not trust each other ({1}). If the CA "
-            "was rotated, run `ballast context export FILE` on a workstation that works, and "
+            "was rotated, run `ballast context export FILE --for NAME` on a workstation that "
+            "works, and "
             "`ballast context add {0} --archive FILE` here",
             coordinator.cluster, error.message);
         return error;
@@ -241,7 +231,7 @@ Result<Coordinator> find_coordinator(const ClusterFolder& folder) {
 
     // The coordinator takes no token file but its own user's, or root's.
     const auto token = folder.coordinator_token();
-    TRY(coordinator.token, read_token(token));
+    TRY(coordinator.token, read_default_token(folder));
     struct stat status{};
     if (::stat(token.c_str(), &status) != 0) {
         return std::unexpected(system_error("cannot access " + token.string(), errno));

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <iterator>
 #include "common/base/text.hpp"
+#include "common/cluster/operator_access.hpp"
 #include "coordinator/admin/tokens/named_tokens.hpp"
 #include "coordinator/pki/authorities.hpp"
 #include "coordinator/state/revocation_file.hpp"
@@ -15,9 +16,13 @@ std::vector<std::string> credential_notes(StateFiles before, StateFiles after) {
         return parse_named_tokens(files["pki/tokens.json"]).value_or(std::vector<NamedToken>());
     };
     const auto known = tokens_in(before);
+    const auto revoked = parse_revocations(after[kRevocationsPath]).value_or(Revocations());
     std::vector<std::string> tokens;
+    std::vector<std::string> ended;
     for (const auto& token : tokens_in(after)) {
-        if (std::ranges::count(known, token.digest, &NamedToken::digest) == 0) {
+        if (is_token_revoked(revoked, token.digest)) {
+            ended.push_back(token.name);
+        } else if (std::ranges::count(known, token.digest, &NamedToken::digest) == 0) {
             tokens.push_back(token.name);
         }
     }
@@ -42,8 +47,9 @@ std::vector<std::string> credential_notes(StateFiles before, StateFiles after) {
             notes.push_back(fmt::format("{}: {}; {}", what, join(names, ", "), advice));
         }
     };
-    add("these API tokens become valid again", tokens,
-        "if you revoked one after the backup, run `ballast token revoke NAME`");
+    add("these API tokens were revoked after the backup", ended, "they stay revoked");
+    add("these API tokens are restored", tokens,
+        "those that a node knows as revoked are removed again, so check `ballast token list`");
     add("these users have a certificate of a CA that the cluster does not trust", untrusted,
         "run `ballast user rotate NAME`");
     add("these users' certificates of a removed CA become valid again", revived,

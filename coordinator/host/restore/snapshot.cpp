@@ -105,6 +105,10 @@ Result<void> add_remote_secrets(const CoordinatorGet& get, Backup& backup) {
         return files.contains(file_name::kCaKeyPath) && is_owned_file(file.first) &&
                !file.first.starts_with("users/");
     });
+    // This workstation's file may have an administrator's own token.
+    if (const auto tokens = JsonView(*answer).string("default_tokens")) {
+        files["coordinator/token"] = *tokens;
+    }
     files.merge(backup.files);
     backup.files = std::move(files);
     return {};

@@ -19,6 +19,7 @@
 #include "coordinator/state/declarations_file.hpp"
 #include "coordinator/state/owned_files.hpp"
 #include "coordinator/state/revisions.hpp"
+#include "coordinator/state/revocation_file.hpp"
 
 namespace ballast {
 namespace {
@@ -170,6 +171,18 @@ Result<TakeOverPlan> plan_take_over(const Backup& backup, const ClusterFolder& h
     }
     if (is_present(home.root / kMembersChanged)) {
         plan.owned[kMembersChanged] = "";
+    }
+    // The new coordinator must not accept a revoked token until it has asked the nodes.
+    auto revoked = parse_revocations(
+                       plan.owned.contains(kRevocationsPath) ? plan.owned.at(kRevocationsPath) : "")
+                       .value_or(Revocations());
+    for (const auto& node : plan.record.nodes) {
+        const auto held =
+            read_file(home.node(node).state() / "revocations.txt", kLargestRevocations);
+        if (merge_revocations(revoked,
+                              parse_revocations(held.value_or("")).value_or(Revocations()))) {
+            plan.owned[kRevocationsPath] = revocations_text(revoked);
+        }
     }
     plan.notes = credential_notes({}, plan.owned);
     if (plan.owned.contains(kDeclarationsFile)) {

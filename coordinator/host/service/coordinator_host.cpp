@@ -24,6 +24,7 @@
 #include "coordinator/platform/local/coordinator_process.hpp"
 #include "coordinator/platform/placed_cluster.hpp"
 #include "coordinator/state/cluster_index.hpp"
+#include "coordinator/state/handouts.hpp"
 #include "coordinator/state/helm_release.hpp"
 #include "coordinator/state/owned_files.hpp"
 #include "coordinator/state/revisions.hpp"
@@ -108,6 +109,9 @@ Result<JoinOutcome> init_cluster(const document::Document& document, const JoinO
         {.at = to_rfc3339(SystemClock().wall()), .by = "init", .reason = "ballast init"}));
     TRY_VOID(submit_if_changed(home, document.declared));
     TRY_VOID(make_credentials(home, members));
+    if (!is_repeated) {
+        TRY_VOID(write_handouts(home, {default_is_unshared()}));
+    }
     std::error_code ignored;  // Operators have their keys in their own directories.
     std::filesystem::remove(home.operator_key(), ignored);
     std::filesystem::remove(home.operator_certificate(), ignored);

@@ -289,7 +289,10 @@ struct OperationRunner::State {
         const auto last = known.empty() ? history.rend()
                                         : std::find(history.rbegin(), history.rend(), known.back());
         for (auto entry = last.base(); entry != history.end(); ++entry) {
-            parts.log(operation.id + ": " + entry->text);
+            const auto line = operation.id + ": " + entry->text;
+            const bool is_request = known.empty() && entry == history.begin();
+            is_request&& parts.log_request ? parts.log_request(line, operation.by)
+                                           : parts.log(line);
         }
     }
 

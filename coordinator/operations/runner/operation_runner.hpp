@@ -32,6 +32,8 @@ struct RunnerParts {
     OperationJournal& journal;
     boost::asio::thread_pool& disk;  // one thread: what it is given runs in order
     std::function<void(const std::string&)> log;
+    // Takes the line that says who requested an operation. Null: `log` does.
+    std::function<void(const std::string& line, const std::string& by)> log_request = {};
     // Restarts a node together with what it runs in; false: its agent is to do it. Null: always.
     // `first` is done before it.
     std::function<boost::asio::awaitable<Result<bool>>(

@@ -29,6 +29,7 @@ net::awaitable<Result<api::DeclarationReport>> run_pass(
     };
     Result<PassAnswer> answer;
     CO_TRY_VOID(co_await parts.administer([&](const AdminCluster& cluster) {
+        cluster.name_caller(by);
         auto own = cluster;
         own.record_event = [&](const std::string& event) {
             cluster.record_event(with_caller(event));

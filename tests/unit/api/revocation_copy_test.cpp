@@ -8,7 +8,9 @@
 #include <string>
 
 #include "common/base/files.hpp"
+#include "common/cluster/operator_access.hpp"
 #include "common/cluster/revocations.hpp"
+#include "common/net/run_here.hpp"
 #include "tests/unit/api/api_fixture.hpp"
 
 namespace ballast::test {
@@ -117,6 +119,31 @@ TEST_F(NodeRevocations, CountOnlyTheProofOfTheRunningJvm) {
     document.kafka.config.clear();
     copy->expect(document);
     EXPECT_EQ(obstacle(""), "NEEDS_RESTART") << "it must close Kerberos connections too";
+}
+
+TEST_F(NodeRevocations, RefuseARevokedOperatorAlsoInAnOpenStream) {
+    const auto subject = token_subject("alice", std::string(64, 'a'));
+    Revocations list;
+    revoke_subject(list, subject, true, WallTime{});
+    const http::Request request{.peer = {.name = subject, .role = http::Role::operator_}};
+    const http::Handler name = [](http::Request asked) -> boost::asio::awaitable<http::Response> {
+        co_return http::Response{.body = asked.peer.name};
+    };
+    const http::StreamHandler stream =
+        [&](http::Request, http::BodyWriter& body) -> boost::asio::awaitable<Result<void>> {
+        CO_TRY_VOID(co_await body.write("before"));
+        CO_TRY_VOID(co_await copy->take(list, {}));
+        co_return co_await body.write("after");
+    };
+    const auto routes = copy->guard({{.handler = name}, {.handler = stream}});
+    const auto ask = [&] { return run_here(std::get<http::Handler>(routes[0].handler)(request)); };
+    EXPECT_EQ(ask().body, "alice");
+    CollectedBody body;
+    EXPECT_FALSE(run_here(std::get<http::StreamHandler>(routes[1].handler)(request, body)));
+    EXPECT_EQ(ask().status, 401);
+    restart_agent();
+    EXPECT_TRUE(copy->refuses(request.peer));
+    EXPECT_FALSE(copy->refuses({.name = "operator", .role = http::Role::operator_}));
 }
 
 }  // namespace

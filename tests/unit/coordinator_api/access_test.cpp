@@ -78,6 +78,19 @@ class Session : public ::testing::Test {
     Api api;
 };
 
+TEST_F(Session, ReadsRecordsOnlyIfAnOperatorAskedForThat) {
+    auto ask = Ask::as_viewer();
+    ask.query["read_records"] = "true";
+    EXPECT_EQ(api.call("POST", "/v1/login-links", ask).status, 403);
+    ask.headers = Ask::with_token(kOperatorToken).headers;
+    const auto path = json(api.call("POST", "/v1/login-links", ask))["path"].asString();
+    const auto reads = [&](const std::string& link) {
+        return api.access.identify("GET", from_page(open(link)).headers, {})->reads_records;
+    };
+    EXPECT_TRUE(reads(path.substr(path.find('=') + 1)));
+    EXPECT_FALSE(reads(make_link()));
+}
+
 TEST(AccessOf, EachRouteIsRefusedWithoutATokenACertificateOrALogin) {
     Api api;
     for (const auto& operation : make_api_operations(api.parts)) {

@@ -15,14 +15,6 @@ const LONGEST_SEARCH = 300;
 const levelOf = ({ level }: Entry): Content =>
   /WARN|ERROR|FATAL/.test(level) ? toned(level === "WARN" ? "warn" : "bad", level) : level;
 
-// The coordinator names its caller in the text, also when it passes a command on with the operator's certificate.
-// A change of state names only that certificate, so the command before it says who asked.
-function callerOf({ kind, by, message }: Entry): string | undefined {
-  if (kind === "transition" && by === "operator") return undefined;
-  const named = (/\(by (\S+)\)$/.exec(message) ?? /^\S+: (?:requested|\w+:) by ([^\s:]+)/.exec(message))?.[1];
-  return by && by !== "operator" ? by : (named ?? by);
-}
-
 /** Every event of a node carries its state, but only a transition is about that state. */
 function eventOf({ kind, state, code, message }: Entry): Content {
   if (kind === "command" && message === "claim") return "A new run of the coordinator has claimed this node.";
@@ -37,7 +29,7 @@ const STAMP: Column<Entry>[] = [
 ];
 const EVENT: Column<Entry>[] = [
   ["Event", eventOf],
-  ["Requested by", callerOf, "short"],
+  ["Requested by", ({ by }) => by, "short"],
 ];
 
 export function Events(): VNode {

@@ -223,7 +223,7 @@ export function TopicRecords({ name }: { name: string }): VNode {
       ) : (
         <MissingRight
           says="This login may not read records, because that needs a right of its own."
-          options={`--role ${role} --read-records`}
+          options="--read-records"
         />
       )}
     </Section>

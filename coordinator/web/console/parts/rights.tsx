@@ -8,11 +8,11 @@ export function MissingRight({ says, options }: { says: string; options: string 
   return (
     <>
       <p>{says} An operator can create a login that may:</p>
-      <code class="command">ballast token create NAME {options} | ballast dashboard --token-stdin</code>
+      <code class="command">{`ballast dashboard ${options}`.trim()}</code>
     </>
   );
 }
 
 export const NeedsOperator = ({ to }: { to: string }): VNode => (
-  <MissingRight says={`A viewer may not ${to}.`} options="--role operator" />
+  <MissingRight says={`A viewer may not ${to}.`} options="" />
 );

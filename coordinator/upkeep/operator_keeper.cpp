@@ -1,0 +1,89 @@
+#include "coordinator/upkeep/operator_keeper.hpp"
+
+#include "common/base/bytes.hpp"
+#include "common/base/text.hpp"
+#include "common/cluster/operator_access.hpp"
+#include "common/net/blocking.hpp"
+#include "common/net/pause.hpp"
+#include "coordinator/admin/tokens/token_revocation.hpp"
+#include "coordinator/plan/health/operator_proofs.hpp"
+#include "coordinator/state/handouts.hpp"
+#include "coordinator/state/revocation_file.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+struct OperatorAccess {
+    std::string digest;  // of the list of revocations; empty if it is empty
+    bool needs_agents = false;
+    bool may_be_shared = false;
+    bool has_revoked_default = false;  // A host bundle or a restore has brought it back.
+};
+
+OperatorAccess read_operator_access(const ClusterFolder& folder) {
+    const auto list = read_revocations(folder);
+    return {.digest = list.empty() ? "" : revocations_digest(list),
+            .needs_agents = revokes_operator_certificates(list),
+            .may_be_shared = is_present(folder.root / file_name::kMachine) &&
+                             !read_handouts(folder).contains(default_is_unshared()),
+            .has_revoked_default =
+                is_token_revoked(list, sha256_hex(read_default_token(folder).value_or("")))};
+}
+
+}  // namespace
+
+boost::asio::awaitable<void> keep_operator_access(UpkeepParts parts, ClusterFolder folder,
+                                                  Administer administer) {
+    constexpr std::chrono::seconds kPeriod{5};
+    constexpr int kLooksOfGrace = 3;  // A delivery and the next report take less time.
+    std::string settled;
+    std::map<std::string, int> looks;
+    for (;;) {
+        const auto access =
+            co_await run_blocking(parts.disk, [&] { return read_operator_access(folder); });
+        if (access.digest != settled || access.has_revoked_default) {
+            AdminWork work = [&](const AdminCluster& cluster) {
+                const auto lock = lock_state(folder);
+                if (lock && discard_revoked_tokens(folder) && cluster.save_secrets()) {
+                    settled = access.digest;
+                }
+                return std::string();
+            };
+            (void)co_await administer(std::move(work));  // The next look tries again.
+        }
+        Notice open{.code = "REVOKED_OPERATOR_ACCEPTED",
+                    .next_step =
+                        "bring these agents back, or update them; the coordinator then "
+                        "delivers the revocation by itself",
+                    .degrades = true};
+        std::vector<std::string> gaps;
+        for (const auto& node : parts.views.view().nodes) {
+            const auto gap =
+                operator_revocation_gap(node.revocations_held, node.agent_version, access.digest);
+            auto& seen = looks[node.name];
+            seen = access.needs_agents && !gap.empty() ? seen + 1 : 0;
+            if (seen > kLooksOfGrace) {
+                open.nodes.push_back(node.name);
+                gaps.push_back(node.name + " " + gap);
+            }
+        }
+        std::vector<Notice> notices;
+        if (!gaps.empty()) {
+            open.message = "a revoked operator certificate may still work: " + join(gaps, "; ");
+            notices.push_back(std::move(open));
+        }
+        if (access.may_be_shared) {
+            notices.push_back(
+                {.code = "SHARED_OPERATOR_BUNDLES",
+                 .message = "operator bundles may share the default token, so their holders cannot "
+                            "be locked out one by one",
+                 .next_step = "give each administrator a bundle from `ballast context export FILE "
+                              "--for NAME`, then run `ballast token revoke operator` on the "
+                              "coordinator's host"});
+        }
+        parts.set_notices(std::move(notices));
+        co_await async_pause(kPeriod);
+    }
+}
+
+}  // namespace ballast::coordinator
