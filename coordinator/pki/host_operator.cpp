@@ -37,10 +37,10 @@ Result<bool> has_current_coordinator(const ClusterFolder& folder, const ClusterF
     TRY(const auto own_token, read_default_token(folder));
     TRY(const auto trusted, read_file(home.ca_certificate()));
     const auto subject = subject_name(read_file(folder.operator_certificate()).value_or(""));
-    const bool follows_default = was_default_revoked(revoked) &&
-                                 name_in_subject(subject) == kDefaultOperator &&
-                                 (is_token_revoked(revoked, sha256_hex(own_token)) ||
-                                  read_file(folder.ca_certificate()) == trusted);
+    const bool follows_default =
+        revoked.contains(token_subject(kDefaultOperator, sha256_hex(own_token))) ||
+        (was_default_revoked(revoked) && name_in_subject(subject) == kDefaultOperator &&
+         read_file(folder.ca_certificate()) == trusted);
     TRY(const auto address, address_of_coordinator(home));
     const auto placement = load_placement(home.root);
     return (token.contains(':' + own_token) || follows_default) &&
@@ -71,7 +71,8 @@ Result<void> renew_from_host(const ClusterFolder& folder, WallTime now) {
     TRY_VOID(update_file_durably(folder.ca_certificate(), trusted, kPrivateFile));
     std::string subject = kDefaultOperator;
     if (was_default_revoked(revoked)) {
-        subject = key_holder_subject();
+        TRY(const auto secret, read_default_token(home));
+        subject = token_subject(kDefaultOperator, sha256_hex(secret));
         TRY(const auto token, read_file(home.coordinator_token()));
         TRY_VOID(update_file_durably(folder.coordinator_token(), token, kPrivateFile));
     }
@@ -80,7 +81,7 @@ Result<void> renew_from_host(const ClusterFolder& folder, WallTime now) {
         look_at_certificate(read_file(folder.operator_certificate()).value_or(""),
                             read_file(folder.operator_key()).value_or(""), authorities.signing);
     if (look && look->has_its_key && look->is_of_authority && !is_renewal_due(*look, now) &&
-        !is_operator_revoked(revoked, present)) {
+        (present == subject || !was_default_revoked(revoked))) {
         return {};
     }
     // After a crash between these two files, the next call finds that they do not match.

@@ -51,7 +51,7 @@ boost::asio::awaitable<void> keep_operator_access(UpkeepParts parts, ClusterFold
             };
             (void)co_await administer(std::move(work));  // The next look tries again.
         }
-        Notice open{.code = "REVOKED_OPERATOR_ACCEPTED",
+        Notice open{.code = "REVOCATIONS_NOT_ENFORCED",
                     .next_step =
                         "bring these agents back, or update them; the coordinator then "
                         "delivers the revocation by itself",

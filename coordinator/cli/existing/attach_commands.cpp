@@ -27,6 +27,7 @@
 #include "coordinator/platform/local/program_folder.hpp"
 #include "coordinator/state/cluster_index.hpp"
 #include "coordinator/state/file_lock.hpp"
+#include "coordinator/state/revocation_file.hpp"
 #include "coordinator/store/sqlite_journal.hpp"
 
 namespace ballast::cli {
@@ -251,7 +252,8 @@ Result<void> detach(const ClusterChoice& choice, bool is_forced) {
     std::error_code error;
     for (const auto& path :
          {folder.record(), folder.coordinator().root, folder.lock(), folder.state_lock(),
-          named_tokens_file(folder), cli_token_file(folder), folder.attachment()}) {
+          named_tokens_file(folder), folder.root / kRevocationsPath, cli_token_file(folder),
+          folder.attachment()}) {
         std::filesystem::remove_all(path, error);
         if (error) {
             return std::unexpected(system_error("cannot remove " + path.string(), error.value()));

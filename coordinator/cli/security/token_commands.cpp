@@ -67,9 +67,12 @@ Result<void> follow_default_token(const ClusterChoice& choice, const std::string
     if (!is_on_machines(folder)) {
         return {};
     }
+    const auto subject = [&] {
+        return subject_name(read_file(folder.operator_certificate()).value_or(""));
+    };
+    const auto before = subject();
     (void)renew_from_host(folder, SystemClock().wall());
-    const auto subject = subject_name(read_file(folder.operator_certificate()).value_or(""));
-    if (subject == key_holder_subject() || name_in_subject(subject) != kDefaultOperator) {
+    if (subject() != before || name_in_subject(before) != kDefaultOperator) {
         return {};
     }
     if (!token.empty()) {
@@ -123,7 +126,7 @@ Result<int> run_token_revoke(const Reader& read, const ClusterChoice& choice, Te
                     fmt::format("the token is revoked, but its operator certificate may still "
                                 "work: {}. `ballast health` reports this until it has ended",
                                 join(gaps, "; ")),
-                    "REVOKED_OPERATOR_ACCEPTED");
+                    "REVOCATION_NOT_ENFORCED");
     }
     return kExitDone;
 }

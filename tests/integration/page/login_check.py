@@ -82,7 +82,7 @@ class Login(ConsoleDriver):
     def test_2_a_revoked_token(self):
         self.log_in(ballast("token create leaver --role operator"))
         self.open("records", name="kept")
-        self.see("--role operator --read-records")
+        self.see("ballast dashboard --read-records")
         self.open("nodes", name="kafka-0")
         self.click("Restart")
         self.live()
@@ -95,11 +95,11 @@ class Login(ConsoleDriver):
     def test_3_a_viewer_is_told_what_is_missing(self):
         self.log_in(ballast("token create guest --role viewer"))
         self.open("records", name="kept")
-        self.see("--role viewer --read-records")
+        self.see("ballast dashboard --read-records")
         self.open("configuration")
         self.see("A viewer may not read the cluster configuration")
         self.open("nodes", name="kafka-0", tab="Log")
-        self.see("A viewer may not read a node's log.*--role operator")
+        self.see("A viewer may not read a node's log.*ballast dashboard")
         self.check_looks("viewer-log")
         self.click("Log out")
         self.check_ended("You are logged out")

@@ -136,7 +136,10 @@ TEST_F(NodeRevocations, RefuseARevokedOperatorAlsoInAnOpenStream) {
         co_return co_await body.write("after");
     };
     const auto routes = copy->guard({{.handler = name}, {.handler = stream}});
-    const auto ask = [&] { return run_here(std::get<http::Handler>(routes[0].handler)(request)); };
+    const auto answer = [&]() -> boost::asio::awaitable<Result<http::Response>> {
+        co_return co_await std::get<http::Handler>(routes[0].handler)(request);
+    };
+    const auto ask = [&] { return run_here(answer()).value(); };
     EXPECT_EQ(ask().body, "alice");
     CollectedBody body;
     EXPECT_FALSE(run_here(std::get<http::StreamHandler>(routes[1].handler)(request, body)));

@@ -209,7 +209,7 @@ function RecordList({ name }: { name: string }): VNode {
 }
 
 export function TopicRecords({ name }: { name: string }): VNode {
-  const { role, read_records } = useContext(Login);
+  const { read_records } = useContext(Login);
   return (
     <Section
       title={
