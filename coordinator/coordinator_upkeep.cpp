@@ -17,6 +17,7 @@
 #include "coordinator/upkeep/leak_keeper.hpp"
 #include "coordinator/upkeep/lost_users_keeper.hpp"
 #include "coordinator/upkeep/open_access_notice.hpp"
+#include "coordinator/upkeep/operator_keeper.hpp"
 #include "coordinator/upkeep/registration_keeper.hpp"
 #include "coordinator/upkeep/revocation_keeper.hpp"
 #include "coordinator/upkeep/slow_broker_keeper.hpp"
@@ -87,6 +88,7 @@ void Coordinator::start_upkeep() {
     spawn(keep_scram_users(upkeep_parts(NoticesOf::lost_users), api_.administer));
     spawn(keep_leak_findings(upkeep_parts(NoticesOf::leaks)));
     spawn(keep_revocations(upkeep_parts(NoticesOf::revocations), folder, api_.administer));
+    spawn(keep_operator_access(upkeep_parts(NoticesOf::operators), folder, api_.administer));
     spawn(keep_returning_memory(workers_));
     spawn(settings_.run());
     spawn(keep_registrations(upkeep_parts(NoticesOf::registrations)));

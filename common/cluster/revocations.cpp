@@ -9,6 +9,7 @@
 #include "common/base/bytes.hpp"
 #include "common/base/text.hpp"
 #include "common/base/utf8.hpp"
+#include "common/cluster/operator_access.hpp"
 
 namespace ballast {
 namespace {
@@ -26,6 +27,11 @@ constexpr std::string_view kForgotten = "(forgotten before)";
 std::int64_t lowest_kept_number(const Revocations& list) {
     const auto entry = list.find(kForgotten);
     return entry == list.end() ? 0 : entry->second.number;
+}
+
+// A revoked administrator's entry stays until it expires.
+bool is_forgotten(const Revocations::value_type& entry, std::int64_t lowest_kept) {
+    return entry.second.number < lowest_kept && !is_token_subject(entry.first);
 }
 
 std::int64_t revocation_number_at(WallTime time) {
@@ -122,14 +128,14 @@ std::size_t forget_revocations(Revocations& list, WallTime time, WallTime now) {
                               {.number = revocation_number_at(time),
                                .expires = std::chrono::floor<std::chrono::seconds>(now) + kLasts});
     return static_cast<std::size_t>(std::ranges::count_if(
-        list, [&](const auto& entry) { return entry.second.number < own.number; }));
+        list, [&](const auto& entry) { return is_forgotten(entry, own.number); }));
 }
 
 bool drop_expired_revocations(Revocations& list, WallTime now) {
     const auto second = std::chrono::floor<std::chrono::seconds>(now);
     const auto lowest = lowest_kept_number(list);
     return std::erase_if(list, [&](const auto& entry) {
-               return entry.second.expires < second || entry.second.number < lowest;
+               return entry.second.expires < second || is_forgotten(entry, lowest);
            }) > 0;
 }
 

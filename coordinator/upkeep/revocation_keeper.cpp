@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "common/cluster/operator_access.hpp"
 #include "common/cluster/revocations.hpp"
 #include "common/net/blocking.hpp"
 #include "common/net/pause.hpp"
@@ -53,6 +54,7 @@ class RevocationKeeper {
     const Administer& administer_;
     std::string digest_;
     std::size_t names_ = 0;
+    bool revokes_users_ = false;
     SteadyTime next_read_;
     SteadyTime next_delivery_;
     SteadyTime next_comparison_;
@@ -82,12 +84,12 @@ class RevocationKeeper {
             if (!wrong_clock_) {
                 drop_expired_revocations(list, now);
             }
-            return std::pair(revocations_digest(list), list.size());
+            return std::tuple(revocations_digest(list), list.size(), revokes_kafka_users(list));
         });
-        if (std::exchange(digest_, found.first) != found.first) {
+        if (std::exchange(digest_, std::get<0>(found)) != std::get<0>(found)) {
             metadata_ = {};
         }
-        names_ = found.second;
+        std::tie(std::ignore, names_, revokes_users_) = found;
         next_read_ = parts_.clock.steady() + kRetry;
     }
 
@@ -123,7 +125,7 @@ class RevocationKeeper {
     boost::asio::awaitable<void> follow() {
         const auto proofs = revocation_proofs(parts_.views.view());
         const auto awaits = [&](const RevocationProof& one) { return metadata_.awaits(one); };
-        if (names_ == 0 || parts_.clock.steady() < next_follow_ ||
+        if (!revokes_users_ || parts_.clock.steady() < next_follow_ ||
             std::ranges::none_of(proofs, awaits)) {
             co_return;
         }
@@ -142,7 +144,7 @@ class RevocationKeeper {
         const auto now = parts_.clock.steady();
         auto before = std::exchange(unenforced_since_, {});
         std::vector<Unenforced> lasting;
-        if (names_ > 0) {
+        if (revokes_users_) {
             for (auto& broker :
                  find_unenforced(revocation_proofs(parts_.views.view()), digest_, metadata_)) {
                 const auto since = before.try_emplace(broker.node, now).first->second;

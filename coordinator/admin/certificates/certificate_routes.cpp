@@ -7,6 +7,7 @@
 #include "coordinator/admin/admin_route.hpp"
 #include "coordinator/admin/certificates/renewed_certificates.hpp"
 #include "coordinator/admin/certificates/rotation.hpp"
+#include "coordinator/admin/tokens/token_revocation.hpp"
 #include "coordinator/contract/messages.hpp"
 #include "coordinator/pki/certificates.hpp"
 
@@ -40,11 +41,11 @@ Result<AdminAnswer> sign_for_operator(const AdminCluster& cluster, const AdminRe
     }
     TRY(const auto lock, lock_state(cluster.folder));
     TRY_VOID(check_rotation(cluster, {}));  // the CA has its key and has not expired
+    TRY(const auto subject, subject_of_caller(cluster.folder, request.http));
     TRY(const auto certificate,
-        sign_certificate(
-            cluster.folder,
-            {.name = "operator", .role = tls::Role::operator_, .signing_request = text},
-            SystemClock().wall()));
+        sign_certificate(cluster.folder,
+                         {.name = subject, .role = tls::Role::operator_, .signing_request = text},
+                         SystemClock().wall()));
     return AdminAnswer{api::write(api::OperatorCertificate{certificate}),
                        "issued an operator certificate"};
 }

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "coordinator/admin/admin_cluster.hpp"
+#include "coordinator/contract/messages.hpp"
 #include "coordinator/operations/order.hpp"
 #include "coordinator/platform/node_platform.hpp"
 #include "coordinator/reconcile/stage.hpp"
@@ -57,7 +58,6 @@ Result<Prepared> prepare_goal(OperationKind kind, ActionContext context, const J
 #define BALLAST_STAGED_KIND(kind, stages, cancel, Request, actions, ...) \
     std::vector<ActionRow> actions();                                    \
     Result<Prepared> prepare(const ActionContext& context, const api::Request& request);
-#include "coordinator/contract/messages.hpp"
 #include "coordinator/operations/kinds.def"
 
 std::vector<ActionRow> cordon_actions();
