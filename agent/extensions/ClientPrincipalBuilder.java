@@ -63,9 +63,24 @@ public final class ClientPrincipalBuilder extends GatedPrincipalBuilder {
         // Mapping rules can give the certificate of a user another principal than the user's name.
         // The subjects that Ballast issues to users begin with "OU=none,".
         final String subject = certificate.getSubjectX500Principal().getName().replaceFirst("^OU=none,", "");
-        return revokes(revocations.get(principal.getName()), certificate)
+        return isOperatorRevoked(subject, revocations)
+                || revokes(revocations.get(principal.getName()), certificate)
                 || revokes(revocations.get(certificate.getSubjectX500Principal().getName()), certificate)
                 || (subject.startsWith("CN=") && revokes(revocations.get(subject.substring(3)), certificate));
+    }
+
+    /** common/cluster/operator_access.hpp explains these subjects. Java escapes their "#". */
+    private static boolean isOperatorRevoked(String subject, Map<String, Revocation> revocations) {
+        final String prefix = "OU=operator,CN=";
+        if (subject.equals(prefix + "operator")) {
+            for (String name : revocations.keySet()) {
+                if (name.startsWith("operator#")) {
+                    return true;
+                }
+            }
+        }
+        return subject.startsWith(prefix) && subject.contains("#")
+                && revocations.containsKey(subject.substring(prefix.length()).replace("\\", ""));
     }
 
     private static boolean revokes(Revocation entry, X509Certificate certificate) {

@@ -236,12 +236,21 @@ TEST(PrincipalsClassFiles, RefuseARevokedCertificateWhateverTheMappingRulesAre) 
         ASSERT_TRUE(
             write_file_durably(classes / user, authority.issue({.name = user})->certificate));
     }
-    const Revocations list{{"alice", {.number = 1, .certificates_until = kRevokedForGood}}};
+    for (const std::string name : {"operator", "ann#0123456789abcdef"}) {
+        const auto issued = authority.issue({.name = name, .role = tls::Role::operator_});
+        ASSERT_TRUE(write_file_durably(classes / name, issued->certificate));
+    }
+    const Revocation entry{.number = 1, .certificates_until = kRevokedForGood};
+    const Revocations list{
+        {"alice", entry}, {"ann#0123456789abcdef", entry}, {"operator#0123456789abcdef", entry}};
     ASSERT_TRUE(write_file_durably(classes / "ballast/revocations", revocations_text(list)));
     const auto played = run_command(
         {"java", "-cp", (kafka_home("4.4.0") / "libs/*").string() + ":" + classes.string(),
-         PRINCIPALS_TEST_DIR "/RevokedSubject.java", classes / "alice", classes / "bob"});
-    EXPECT_EQ(played.out, "refused\nUser:OU=none,CN=bob\nrefused\nUser:bob\nrefused\nUser:team\n")
+         PRINCIPALS_TEST_DIR "/RevokedSubject.java", classes / "alice", classes / "operator",
+         classes / "ann#0123456789abcdef", classes / "bob"});
+    const std::string three = "refused\nrefused\nrefused\n";
+    EXPECT_EQ(played.out,
+              three + "User:OU=none,CN=bob\n" + three + "User:bob\n" + three + "User:team\n")
         << played.err;
     std::filesystem::remove_all(classes);
 }
