@@ -25,7 +25,11 @@ net::awaitable<void> AgentUpgrade::begin(Command command) {
     });
     if (staged) {
         const auto output = parts_.folders.run() / "next-agent-version";
-        if (auto allowed = co_await check_downgrade(*staged, output, parts_.disk); !allowed) {
+        const auto revocations = command.reason.contains("end-revocations")
+                                     ? std::filesystem::path()
+                                     : parts_.folders.state() / "revocations.txt";
+        if (auto allowed = co_await check_downgrade(*staged, output, parts_.disk, revocations);
+            !allowed) {
             staged = std::unexpected(std::move(allowed).error());
         }
     }
