@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 #include <optional>
+#include <utility>
 
 #include "common/base/bytes.hpp"
 #include "common/base/text.hpp"
@@ -94,7 +95,10 @@ Result<void> add_revocation(Revocations& list, std::string_view name, WallTime n
     if (name == kForgotten) {
         return fail(ErrorKind::refused, fmt::format("{} is reserved and cannot be revoked", name));
     }
-    if (list.size() >= kMostRevocations && !list.contains(name)) {
+    // Tokens do not count, because no command makes room by removing their entries.
+    const auto is_user = [](const auto& one) { return !is_token_subject(one.first); };
+    if (list.size() >= kMostRevocations && !list.contains(name) &&
+        std::cmp_greater_equal(std::ranges::count_if(list, is_user), kMostRevocations)) {
         return fail(ErrorKind::refused,
                     fmt::format("the list of revoked users is full ({} names); make room with "
                                 "`ballast user forget-revocations`",

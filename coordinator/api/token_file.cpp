@@ -134,8 +134,10 @@ const Revocations& TokenFile::revoked() {
     struct stat status{};
     if (::stat((root_ / kRevocationsPath).c_str(), &status) == 0 &&
         revoked_stamp_ != Stamp::of(status)) {
-        revoked_stamp_ = Stamp::of(status);
-        auto list = read_revocations({root_});
+        // A read that fails, as without a free descriptor, is repeated for the next request.
+        const auto text = read_file(root_ / kRevocationsPath, kLargestRevocations);
+        revoked_stamp_ = text ? std::optional(Stamp::of(status)) : std::nullopt;
+        auto list = parse_revocations(text.value_or("")).value_or(Revocations());
         std::erase_if(list, [](const auto& entry) { return !is_token_subject(entry.first); });
         merge_revocations(revoked_, list);
     }

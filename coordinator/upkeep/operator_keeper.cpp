@@ -15,19 +15,25 @@ namespace {
 
 struct OperatorAccess {
     std::string digest;  // of the list of revocations; empty if it is empty
-    bool needs_agents = false;
+    std::string text;    // of that list, which is parsed only when it has changed
+    Revocations tokens;  // its entries for tokens
     bool may_be_shared = false;
     bool has_revoked_default = false;  // A host bundle or a restore has brought it back.
 };
 
-OperatorAccess read_operator_access(const ClusterFolder& folder) {
-    const auto list = read_revocations(folder);
-    return {.digest = list.empty() ? "" : revocations_digest(list),
-            .needs_agents = revokes_operator_certificates(list),
-            .may_be_shared = is_present(folder.root / file_name::kMachine) &&
-                             !read_handouts(folder).contains(default_is_unshared()),
-            .has_revoked_default =
-                is_token_revoked(list, sha256_hex(read_default_token(folder).value_or("")))};
+OperatorAccess read_operator_access(const ClusterFolder& folder, OperatorAccess access) {
+    auto text = read_file(folder.root / kRevocationsPath, kLargestRevocations).value_or("");
+    if (text != access.text) {
+        access.tokens = parse_revocations(text).value_or(Revocations());
+        access.digest = access.tokens.empty() ? "" : revocations_digest(access.tokens);
+        std::erase_if(access.tokens, [](const auto& one) { return !is_token_subject(one.first); });
+        access.text = std::move(text);
+    }
+    access.may_be_shared = is_present(folder.root / file_name::kMachine) &&
+                           !read_handouts(folder).contains(default_is_unshared());
+    access.has_revoked_default =
+        is_token_revoked(access.tokens, sha256_hex(read_default_token(folder).value_or("")));
+    return access;
 }
 
 }  // namespace
@@ -38,9 +44,9 @@ boost::asio::awaitable<void> keep_operator_access(UpkeepParts parts, ClusterFold
     constexpr int kLooksOfGrace = 3;  // A delivery and the next report take less time.
     std::string settled;
     std::map<std::string, int> looks;
-    for (;;) {
-        const auto access =
-            co_await run_blocking(parts.disk, [&] { return read_operator_access(folder); });
+    for (OperatorAccess access;;) {
+        access = co_await run_blocking(
+            parts.disk, [&] { return read_operator_access(folder, std::move(access)); });
         if (access.digest != settled || access.has_revoked_default) {
             AdminWork work = [&](const AdminCluster& cluster) {
                 const auto lock = lock_state(folder);
@@ -61,7 +67,7 @@ boost::asio::awaitable<void> keep_operator_access(UpkeepParts parts, ClusterFold
             const auto gap =
                 operator_revocation_gap(node.revocations_held, node.agent_version, access.digest);
             auto& seen = looks[node.name];
-            seen = access.needs_agents && !gap.empty() ? seen + 1 : 0;
+            seen = revokes_operator_certificates(access.tokens) && !gap.empty() ? seen + 1 : 0;
             if (seen > kLooksOfGrace) {
                 open.nodes.push_back(node.name);
                 gaps.push_back(node.name + " " + gap);

@@ -84,7 +84,9 @@ class RevocationKeeper {
             if (!wrong_clock_) {
                 drop_expired_revocations(list, now);
             }
-            return std::tuple(revocations_digest(list), list.size(), revokes_kafka_users(list));
+            auto digest = revocations_digest(list);
+            std::erase_if(list, [](const auto& one) { return is_token_subject(one.first); });
+            return std::tuple(std::move(digest), list.size(), !list.empty());
         });
         if (std::exchange(digest_, std::get<0>(found)) != std::get<0>(found)) {
             metadata_ = {};
