@@ -77,7 +77,7 @@ void Coordinator::start_upkeep() {
          .book = std::as_const(operations_).book(),
          .begin = [this](OperationRequest wanted) { return begin_unasked(std::move(wanted)); }}));
     for (const auto keep : {keep_client_load, keep_acl_observation}) {
-        spawn(keep(api_, api_.usage, [this](const std::string& event) { tell(event); }));
+        spawn(keep(api_, api_.usage, std::bind_front(&Coordinator::tell, this)));
     }
     spawn(keep_slow_brokers_out({.upkeep = upkeep_parts(NoticesOf::slow_brokers),
                                  .book = std::as_const(operations_).book(),

@@ -162,14 +162,16 @@ net::awaitable<void> observe_acls(const GateParts& parts, AclObservation& observ
                 : MissingAcls{.gaps = {"the ACLs could not be read: " + missing.error().message}};
 }
 
-net::awaitable<void> keep_acl_observation(const GateParts& parts, Usage& usage,
-                                          std::function<void(const std::string&)> tell) {
+net::awaitable<void> keep_acl_observation(
+    const GateParts& parts, Usage& usage,
+    std::function<void(const std::string&, const std::string& by)> tell) {
     for (;;) {
         co_await async_pause(std::chrono::milliseconds{250});
         // A request may replace the observation, and then ends this one.
         if (const auto observation = usage.acls; observation && !observation->outcome) {
             tell(fmt::format("observing all requests for {} to find missing ACLs (by {})",
-                             format_duration(observation->duration), observation->caller));
+                             format_duration(observation->duration), observation->caller),
+                 observation->caller);
             co_await observe_acls(parts, *observation, [&] { return read_present_acls(parts); });
         }
     }

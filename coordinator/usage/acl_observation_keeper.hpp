@@ -17,8 +17,9 @@
 namespace ballast::coordinator {
 
 // Runs for as long as the event loop, which `parts` and `usage` outlive. `tell` records an event.
-boost::asio::awaitable<void> keep_acl_observation(const GateParts& parts, Usage& usage,
-                                                  std::function<void(const std::string&)> tell);
+boost::asio::awaitable<void> keep_acl_observation(
+    const GateParts& parts, Usage& usage,
+    std::function<void(const std::string&, const std::string& by)> tell);
 
 using AclReader = std::function<boost::asio::awaitable<Result<std::vector<kafka::Acl>>>()>;
 // Runs one observation, and stores its outcome in it.

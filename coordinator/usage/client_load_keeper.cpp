@@ -51,7 +51,8 @@ net::awaitable<Result<ClientReading>> read_clients_of(const GateParts& parts, st
 
 class ClientLoadKeeper {
   public:
-    ClientLoadKeeper(const GateParts& parts, std::function<void(const std::string&)> tell)
+    ClientLoadKeeper(const GateParts& parts,
+                     std::function<void(const std::string&, const std::string& by)> tell)
         : parts_(parts), tell_(std::move(tell)) {}
 
     // The caller removes the temporary quota afterwards, whatever the result is.
@@ -62,7 +63,8 @@ class ClientLoadKeeper {
         if (!quota.changes.empty()) {
             CO_TRY_VOID(co_await change(quota));
             tell_(fmt::format("set a temporary quota to measure the load of each {} (by {})",
-                              wanted.by == ClientsBy::user ? "user" : "client ID", wanted.caller));
+                              wanted.by == ClientsBy::user ? "user" : "client ID", wanted.caller),
+                  wanted.caller);
             CO_TRY_VOID(co_await wait_until_listed(true));
         }
         const bool is_default = !quota.entity.begin()->second;
@@ -95,13 +97,13 @@ class ClientLoadKeeper {
         for (const auto& quota : quotas.temporary) {
             CO_TRY_VOID(co_await change(removal_of(quota)));
         }
-        tell_("removed the temporary quota that measured the load of clients");
+        tell_("removed the temporary quota that measured the load of clients", {});
         co_return co_await wait_until_listed(false);
     }
 
   private:
     const GateParts& parts_;
-    std::function<void(const std::string&)> tell_;
+    std::function<void(const std::string&, const std::string& by)> tell_;
 
     net::awaitable<Result<SplitQuotas>> read_quotas() {
         CO_TRY(auto quotas, co_await ask_responding_broker(parts_, BrokerChannel::Use::reads,
@@ -186,8 +188,9 @@ class ClientLoadKeeper {
 
 }  // namespace
 
-net::awaitable<void> keep_client_load(const GateParts& parts, Usage& usage,
-                                      std::function<void(const std::string&)> tell) {
+net::awaitable<void> keep_client_load(
+    const GateParts& parts, Usage& usage,
+    std::function<void(const std::string&, const std::string& by)> tell) {
     ClientLoadKeeper keeper(parts, std::move(tell));
     // An earlier coordinator may have left a quota, and a request that timed out may still set one.
     // The search for them is therefore repeated, at growing intervals.

@@ -11,7 +11,8 @@
 namespace ballast::coordinator {
 
 // Runs for as long as the event loop, which `parts` and `usage` outlive. `tell` records an event.
-boost::asio::awaitable<void> keep_client_load(const GateParts& parts, Usage& usage,
-                                              std::function<void(const std::string&)> tell);
+boost::asio::awaitable<void> keep_client_load(
+    const GateParts& parts, Usage& usage,
+    std::function<void(const std::string&, const std::string& by)> tell);
 
 }  // namespace ballast::coordinator

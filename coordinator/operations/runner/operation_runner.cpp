@@ -133,7 +133,7 @@ struct OperationRunner::State {
     }
 
     // Journals those that now differ from `before`. After a failure all are as before again.
-    net::awaitable<Result<bool>> keep_changes(std::vector<Operation> before) {
+    net::awaitable<Result<bool>> keep_changes(std::vector<Operation> before, std::string by = {}) {
         std::erase_if(before, [&](const Operation& old) {
             return *book.find(old.id) == old && !unkept.contains(old.id);
         });
@@ -147,7 +147,7 @@ struct OperationRunner::State {
             }
         }
         for (const auto& old : before) {
-            tell(*book.find(old.id), old.history);
+            tell(*book.find(old.id), old.history, by);
         }
         co_return !before.empty();
     }
@@ -284,15 +284,15 @@ struct OperationRunner::State {
     }
 
     // What its history has since it was as `known`.
-    void tell(const Operation& operation, const std::deque<OperationEntry>& known) const {
+    void tell(const Operation& operation, const std::deque<OperationEntry>& known,
+              const std::string& by = {}) const {
         const auto& history = operation.history;
         const auto last = known.empty() ? history.rend()
                                         : std::find(history.rbegin(), history.rend(), known.back());
         for (auto entry = last.base(); entry != history.end(); ++entry) {
             const auto line = operation.id + ": " + entry->text;
-            const bool is_request = known.empty() && entry == history.begin();
-            is_request&& parts.log_request ? parts.log_request(line, operation.by)
-                                           : parts.log(line);
+            const auto& caller = known.empty() && entry == history.begin() ? operation.by : by;
+            parts.log_request ? parts.log_request(line, caller) : parts.log(line);
         }
     }
 
@@ -451,7 +451,7 @@ net::awaitable<Result<Operation>> OperationRunner::steer(std::string id, Operati
                          [](const Operation& operation) { return !is_over(operation.state); });
     CO_TRY(const auto* const steered, state->book.steer(id, event, by, state->parts.clock.wall()));
     const auto operation = *steered;
-    CO_TRY_VOID(co_await state->keep_changes(std::move(before)));
+    CO_TRY_VOID(co_await state->keep_changes(std::move(before), by));
     co_return operation;
 }
 
