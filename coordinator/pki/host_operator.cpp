@@ -81,7 +81,7 @@ Result<void> renew_from_host(const ClusterFolder& folder, WallTime now) {
         look_at_certificate(read_file(folder.operator_certificate()).value_or(""),
                             read_file(folder.operator_key()).value_or(""), authorities.signing);
     if (look && look->has_its_key && look->is_of_authority && !is_renewal_due(*look, now) &&
-        (present == subject || !was_default_revoked(revoked))) {
+        !is_operator_revoked(revoked, present)) {
         return {};
     }
     // After a crash between these two files, the next call finds that they do not match.

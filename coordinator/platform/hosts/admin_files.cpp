@@ -4,9 +4,11 @@
 #include <json/value.h>
 #include <algorithm>
 #include <set>
+#include "common/base/bytes.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/desired_state.hpp"
+#include "common/cluster/operator_access.hpp"
 #include "common/document/members.hpp"
 #include "coordinator/pki/certificates.hpp"
 #include "coordinator/platform/hosts/bundle_generation.hpp"
@@ -14,7 +16,9 @@
 #include "coordinator/platform/hosts/joined_hosts.hpp"
 #include "coordinator/platform/local/coordinator_process.hpp"
 #include "coordinator/platform/placed_cluster.hpp"
+#include "coordinator/state/handouts.hpp"
 #include "coordinator/state/owned_files.hpp"
+#include "coordinator/state/revocation_file.hpp"
 
 namespace ballast {
 namespace {
@@ -114,8 +118,12 @@ Result<StateFiles> admin_files_of_host(const ClusterFolder& home, WallTime now) 
         to_json(ClusterRecord{.name = members.cluster, .created = to_rfc3339(now)});
     files.try_emplace(file_name::kCaCertificatePath, files["coordinator/pki/ca.crt"]);
     if (const auto authority = load_authority(home)) {
-        TRY(const auto issued,
-            authority->issue({.name = "operator", .role = tls::Role::operator_}));
+        std::string subject = kDefaultOperator;
+        if (was_default_revoked(read_revocations(home))) {
+            TRY(const auto secret, read_default_token(home));
+            subject = token_subject(kDefaultOperator, sha256_hex(secret));
+        }
+        TRY(const auto issued, authority->issue({.name = subject, .role = tls::Role::operator_}));
         files[file_name::kOperatorCertificatePath] = issued.certificate;
         files[file_name::kOperatorKeyPath] = issued.key;
     }
