@@ -15,6 +15,7 @@
 #include "common/cluster/operator_access.hpp"
 #include "coordinator/admin/tokens/named_tokens.hpp"
 #include "coordinator/admin/users/enforcement.hpp"
+#include "coordinator/pki/certificates.hpp"
 #include "coordinator/plan/health/operator_proofs.hpp"
 #include "coordinator/platform/local/coordinator_process.hpp"
 #include "coordinator/state/handouts.hpp"
@@ -22,6 +23,13 @@
 
 namespace ballast {
 namespace {
+
+constexpr const char* kJoinTokenHandout = "join-token";
+
+// A certificate has room for only the beginning of a long name.
+bool is_holder(const NamedToken& token, const std::string& caller) {
+    return caller == token.name || caller == name_in_subject(key_holder_subject(token.name));
+}
 
 bool has_workstations(const ClusterFolder& folder) {
     return is_present(folder.root / file_name::kMachine);
@@ -55,12 +63,11 @@ Result<std::vector<NamedToken>> choose_revoked(const NamedToken& first,
                     fmt::format("nothing was revoked: {} is no other token, or is also to be kept",
                                 *also.begin()));
     }
-    const auto goes = [&](const std::string& name) {
-        return std::ranges::count(chosen, name, &NamedToken::name) > 0;
-    };
     std::vector<std::string> open;
     for (const auto& token : tokens) {
-        if (goes(token.created_by) && !goes(token.name) && !keep.contains(token.name)) {
+        const auto created_it = [&](const auto& one) { return is_holder(one, token.created_by); };
+        if (std::ranges::any_of(chosen, created_it) && !keep.contains(token.name) &&
+            std::ranges::count(chosen, token.name, &NamedToken::name) == 0) {
             open.push_back(fmt::format("{} (created by {})", token.name, token.created_by));
         }
     }
@@ -75,7 +82,7 @@ Result<std::vector<NamedToken>> choose_revoked(const NamedToken& first,
     return chosen;
 }
 
-Json::Value describe_handout(const Handout& handout) {
+Json::Value describe_handout(const Handout& handout, bool has_default_token) {
     const auto entry = [](const std::string& what, const std::string& remedy) {
         return json_object({{"what", what}, {"replace_with", remedy}});
     };
@@ -86,9 +93,13 @@ Json::Value describe_handout(const Handout& handout) {
     if (handout.kind == Handout::kBrokerPassword) {
         return entry("the inter-broker password", "ballast secrets rotate");
     }
-    return entry("a backup, with the CA key, the default token and all passwords",
-                 "ballast certificates rotate --ca (three times), ballast token revoke operator, "
-                 "ballast secrets rotate, and ballast user rotate USER --revoke for each user");
+    if (handout.kind == kJoinTokenHandout) {
+        return entry("a join token", "ballast join-token revoke, then check ballast hosts");
+    }
+    return entry("a backup, with the CA key and all passwords",
+                 fmt::format("ballast certificates rotate --ca (three times), {}ballast secrets "
+                             "rotate, and ballast user rotate USER --revoke for each user",
+                             has_default_token ? "ballast token revoke operator, " : ""));
 }
 
 // Returns whether agents have to enforce it.
@@ -98,24 +109,36 @@ Result<bool> store_revocation(const AdminCluster& cluster, const std::vector<Nam
     auto list = read_revocations(folder);
     auto handouts = read_handouts(folder);
     const auto before = handouts;
+    const bool on_hosts = has_workstations(folder);
     bool needs_agents = false;
     for (const auto& token : chosen) {
+        const auto subject = token_subject(token.name, token.digest);
         // On hosts, a restore may have lost the record of a certificate.
-        const bool has_certificates =
-            (token.role == tls::Role::operator_ && has_workstations(folder)) ||
-            before.contains({token.name, Handout::kCertificate});
-        needs_agents |= has_certificates;
-        revoke_subject(list, token_subject(token.name, token.digest), has_certificates,
-                       SystemClock().wall());
+        bool has_certificates = token.role == tls::Role::operator_ && on_hosts;
         for (const auto& handout : before) {
-            if (handout.caller == token.name && handouts.erase(handout) > 0 &&
-                handout.kind != Handout::kCertificate && handout != default_is_unshared()) {
-                fetched.append(describe_handout(handout));
+            if ((handout.caller != subject && !is_holder(token, handout.caller)) ||
+                handout == default_is_unshared()) {
+                continue;
+            }
+            // The subject keeps it for a repeated request, and apart from a new token of this name.
+            handouts.erase(handout);
+            handouts.insert({subject, handout.kind, handout.user});
+            if (handout.kind == Handout::kCertificate) {
+                has_certificates = true;
+            } else {
+                fetched.append(describe_handout(handout, on_hosts));
             }
         }
+        if (!list.contains(subject)) {
+            revoke_subject(list, subject, has_certificates, SystemClock().wall());
+        }
+        needs_agents |= has_certificates;
     }
     if (chosen.front().name == kDefaultOperator) {
         handouts.insert(default_is_unshared());
+    } else if (on_hosts && needs_agents && !handouts.contains(default_is_unshared())) {
+        fetched.append(json_object({{"what", "a shared operator bundle"},
+                                    {"replace_with", "ballast token revoke operator"}}));
     }
     TRY_VOID(write_revocations(folder, list));
     TRY_VOID(discard_revoked_tokens(folder));
@@ -140,19 +163,60 @@ Json::Value unconfirmed_agents(const AdminCluster& cluster) {
     return gaps;
 }
 
+// The tokens, and for each other name the last revoked one, so that a request can be repeated.
+// One that has left nothing to check or to report has no role.
+Result<std::vector<NamedToken>> present_and_revoked_tokens(const ClusterFolder& folder) {
+    TRY(auto tokens, read_named_tokens(folder));
+    const auto list = read_revocations(folder);
+    const auto handouts = read_handouts(folder);
+    std::vector<std::pair<std::string, Revocation>> revoked;
+    std::ranges::copy_if(list, std::back_inserter(revoked),
+                         [](const auto& one) { return is_token_subject(one.first); });
+    std::ranges::sort(revoked, std::greater(), [](const auto& one) { return one.second.number; });
+    for (const auto& [subject, entry] : revoked) {
+        const auto name = name_in_subject(subject);
+        if (name != kDefaultOperator && std::ranges::count(tokens, name, &NamedToken::name) == 0) {
+            const bool matters = entry.certificates_until == kRevokedForGood ||
+                                 std::ranges::count(handouts, subject, &Handout::caller) > 0;
+            tokens.push_back({.name = name,
+                              .role = matters ? tls::Role::operator_ : tls::Role::none,
+                              .digest = subject.substr(name.size() + 1)});
+        }
+    }
+    return tokens;
+}
+
+Result<NamedToken> find_default_to_revoke(const ClusterFolder& folder) {
+    if (!has_workstations(folder)) {
+        return fail(ErrorKind::invalid,
+                    "only a cluster on hosts shares its default token in operator bundles, so only "
+                    "there can it be revoked");
+    }
+    if (!load_authority(folder)) {
+        return fail(ErrorKind::refused,
+                    "nothing was revoked, because the coordinator has no CA key to issue the next "
+                    "operator certificate; run `ballast secrets import` first");
+    }
+    TRY(const auto text, read_file(folder.coordinator_token()));
+    const auto has_token = [](auto line) { return !trim(line).empty() && trim(line)[0] != '#'; };
+    if (std::ranges::count_if(split(text, '\n'), has_token) > 1) {
+        return fail(ErrorKind::refused,
+                    fmt::format("nothing was revoked, because shared bundles may also have the "
+                                "other tokens in {}; replace those with `ballast token create`, "
+                                "and remove all lines but the first",
+                                folder.coordinator_token().string()));
+    }
+    TRY(const auto secret, read_default_token(folder));
+    return NamedToken{kDefaultOperator, tls::Role::operator_, sha256_hex(secret), {}, {}};
+}
+
 Result<NamedToken> find_to_revoke(const AdminCluster& cluster, const std::string& name,
                                   const std::vector<NamedToken>& tokens) {
     if (name == kDefaultOperator) {
-        if (!has_workstations(cluster.folder)) {
-            return fail(ErrorKind::invalid,
-                        "only a cluster on hosts shares its default token in operator bundles, so "
-                        "only there can it be revoked");
-        }
-        TRY(const auto secret, read_default_token(cluster.folder));
-        return NamedToken{name, tls::Role::operator_, sha256_hex(secret), {}, {}};
+        return find_default_to_revoke(cluster.folder);
     }
     const auto found = std::ranges::find(tokens, name, &NamedToken::name);
-    if (found != tokens.end()) {
+    if (found != tokens.end() && found->role != tls::Role::none) {
         return *found;
     }
     // This completes an earlier revocation that could not be saved.
@@ -173,7 +237,7 @@ Result<AdminAnswer> end_access(const AdminCluster& cluster, const AdminRequest& 
     {
         TRY(const auto lock, lock_state(cluster.folder));
         TRY_VOID(subject_of_caller(cluster.folder, request.http));
-        TRY(const auto tokens, read_named_tokens(cluster.folder));
+        TRY(const auto tokens, present_and_revoked_tokens(cluster.folder));
         TRY(const auto first, find_to_revoke(cluster, name, tokens));
         TRY(const auto chosen, choose_revoked(first, tokens, request.http));
         answer.body = describe_token(first);
@@ -184,22 +248,22 @@ Result<AdminAnswer> end_access(const AdminCluster& cluster, const AdminRequest& 
             answer.event += (answer.event.empty() ? "revoked the API token " : ", ") + token.name;
         }
         for (const auto& one : fetched) {
-            answer.event += "; it had fetched " + one["what"].asString();
+            answer.event += "; its holder may have " + one["what"].asString();
         }
         if (const auto saved = cluster.save_secrets(); !saved) {
             return fail(ErrorKind::io,
                         fmt::format("the token {0} is revoked, but would work again after a "
                                     "restart of the coordinator, because the change could not be "
                                     "saved: {1}; repeat `ballast token revoke {0}` until it "
-                                    "reports that there is no such token",
+                                    "succeeds or reports that there is no such token",
                                     name, saved.error().message));
         }
-        if (name == kDefaultOperator) {
+        if (first.created.empty()) {
             answer.body.removeMember("created");
             answer.body.removeMember("created_by");
-            if (peer.name == kDefaultOperator && !peer.is_session) {
-                TRY(answer.body["token"], read_default_token(cluster.folder));
-            }
+        }
+        if (name == kDefaultOperator && peer.name == kDefaultOperator && !peer.is_session) {
+            TRY(answer.body["token"], read_default_token(cluster.folder));
         }
     }
     // Otherwise, the coordinator delivers the list within seconds.
@@ -264,6 +328,11 @@ void note_handout(const AdminCluster& cluster, std::string_view id, const AdminR
     } else if (id == "exportSecrets") {
         handout.kind = coordinator::flag(http, "inter_broker_only") ? Handout::kBrokerPassword
                                                                     : Handout::kBackup;
+        if (!has_workstations(cluster.folder)) {  // Nothing could revoke them there.
+            answer.body.removeMember("default_tokens");
+        }
+    } else if (id == "createJoinToken") {
+        handout.kind = kJoinTokenHandout;
     } else if (id == "setBackupSchedule" && !body["directory"].asString().empty()) {
         handout.kind = Handout::kBackup;  // The caller chose the place and the passphrase.
     } else if (id == "signOperatorCertificate") {

@@ -67,6 +67,10 @@ Result<void> follow_default_token(const ClusterChoice& choice, const std::string
     if (!is_on_machines(folder)) {
         return {};
     }
+    if (!token.empty()) {
+        TRY_VOID(write_file_durably(folder.coordinator_token(), "operator:" + token + "\n",
+                                    kPrivateFile));
+    }
     const auto subject = [&] {
         return subject_name(read_file(folder.operator_certificate()).value_or(""));
     };
@@ -74,10 +78,6 @@ Result<void> follow_default_token(const ClusterChoice& choice, const std::string
     (void)renew_from_host(folder, SystemClock().wall());
     if (subject() != before || name_in_subject(before) != kDefaultOperator) {
         return {};
-    }
-    if (!token.empty()) {
-        TRY_VOID(write_file_durably(folder.coordinator_token(), "operator:" + token + "\n",
-                                    kPrivateFile));
     }
     TRY_VOID(refresh_workstation(choice, folder, true));
     return {};
@@ -105,7 +105,7 @@ Result<int> run_token_revoke(const Reader& read, const ClusterChoice& choice, Te
     }
     for (const auto& one : answer["fetched"]) {
         terminal.write(
-            printable(fmt::format("it had fetched {}; replace that with: {}",
+            printable(fmt::format("its holder may have {}; replace that with: {}",
                                   one["what"].asString(), one["replace_with"].asString())) +
             "\n");
     }
@@ -122,11 +122,13 @@ Result<int> run_token_revoke(const Reader& read, const ClusterChoice& choice, Te
         gaps.push_back(gap.asString());
     }
     if (!gaps.empty()) {
-        return fail(ErrorKind::refused,
-                    fmt::format("the token is revoked, but its operator certificate may still "
-                                "work: {}. `ballast health` reports this until it has ended",
-                                join(gaps, "; ")),
-                    "REVOCATION_NOT_ENFORCED");
+        return fail(
+            ErrorKind::refused,
+            fmt::format(
+                "the token is revoked, but its operator certificate may still "
+                "work: {}. Repeat the command to check again; `ballast health` also reports this",
+                join(gaps, "; ")),
+            "REVOCATION_NOT_ENFORCED");
     }
     return kExitDone;
 }

@@ -40,6 +40,7 @@ class Administrators : public ::testing::Test {
 
     void SetUp() override {
         ASSERT_TRUE(write_coordinator(home, "demo", "127.0.0.1", {}));
+        ASSERT_TRUE(ensure_certificates(home, "demo", {}, clock.wall()));
         ASSERT_TRUE(store_private_file(home.root / file_name::kMachine, "{}"));
         cluster.agents = [](const NodeIdentity&) {
             return std::make_unique<SilentOperatorAgent>();
@@ -122,9 +123,32 @@ TEST_F(Administrators, TheResultNamesWhatWasFetchedAndSilentAgents) {
     note_handout(cluster, "getClientConfig", {request, {}}, answer);
     EXPECT_EQ(answer.event, "fetched the credentials of the user shop");
     cluster.nodes.push_back({.name = "kafka-0"});
-    const auto result = revoke("alice").value().body;
-    EXPECT_EQ(result["fetched"][0]["replace_with"], "ballast user rotate shop --revoke");
-    EXPECT_EQ(result["not_enforced"][0], "kafka-0 has an agent that does not answer");
+    create("hers", "alice");
+    for (int round = 0; round < 2; ++round) {  // A repeated request checks again.
+        const auto result = revoke("alice", {{"also", "hers"}}).value().body;
+        EXPECT_EQ(result["fetched"][0]["replace_with"], "ballast user rotate shop --revoke");
+        EXPECT_EQ(result["fetched"][1]["what"], "a shared operator bundle");
+        EXPECT_EQ(result["not_enforced"][0], "kafka-0 has an agent that does not answer");
+    }
+    create("alice");
+    EXPECT_EQ(revoke("alice").value().body["fetched"].size(), 1U);
+}
+
+TEST_F(Administrators, ALongNameOwnsWhatItsCertificateCreated) {
+    const std::string name(60, 'a');
+    create(name);
+    create("hers", name_in_subject(key_holder_subject(name)));
+    EXPECT_EQ(revoke(name).error().code, "NOT_CONFIRMED");
+}
+
+TEST_F(Administrators, TheDefaultTokenStaysUnlessItCanBeReplacedCompletely) {
+    const auto line = read_file(home.coordinator_token()).value();
+    ASSERT_TRUE(store_private_file(home.coordinator_token(), line + "operator:another\n"));
+    EXPECT_THAT(revoke("operator").error().message, ::testing::HasSubstr("other tokens"));
+    ASSERT_TRUE(store_private_file(home.coordinator_token(), line));
+    std::filesystem::remove(home.root / file_name::kCaKeyPath);
+    EXPECT_THAT(revoke("operator").error().message, ::testing::HasSubstr("no CA key"));
+    EXPECT_TRUE(admits_subject("operator"));
 }
 
 TEST_F(Administrators, ARestoredFileBringsNoTokenBack) {
@@ -151,7 +175,6 @@ TEST_F(Administrators, OnlyACallerWithTheDefaultTokenGetsItsSuccessor) {
 }
 
 TEST_F(Administrators, TheCoordinatorsHostKeepsAWayIn) {
-    ASSERT_TRUE(ensure_certificates(home, "demo", {}, clock.wall()));
     const ClusterFolder own{temporary.path() / "own"};
     for (const auto* path :
          {"coordinator/token", file_name::kCoordinatorPath, file_name::kOperatorCertificatePath}) {
@@ -189,7 +212,10 @@ TEST(OperatorSubjects, FitACertificateAndAreNoKafkaUsers) {
     auto shortened = list;
     EXPECT_EQ(forget_revocations(shortened, WallTime(kRevokedForGood), WallTime()), 0U);
     EXPECT_FALSE(drop_expired_revocations(shortened, WallTime()));
-    list["operator"] = {};
+    for (std::size_t i = 0; i < kMostRevocations; ++i) {
+        revoke_subject(list, token_subject(std::to_string(i), sha256_hex("")), false, WallTime());
+    }
+    EXPECT_TRUE(add_revocation(list, "operator", WallTime(), {}, {}));
     EXPECT_TRUE(revokes_kafka_users(list));
     EXPECT_FALSE(is_operator_revoked(list, "operator"));
 }
