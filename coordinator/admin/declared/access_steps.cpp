@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "common/base/collect.hpp"
 #include "common/document/principals.hpp"
@@ -38,7 +39,12 @@ class AccessPlanner {
 
     void plan() {
         std::set<std::string> spared;
+        auto open_before = std::exchange(record_.open_deletions, {});
         for (const auto& user : declared_.users) {
+            if (user.is_deleted && (open_before.contains(user.name) ||
+                                    !record_.deleted.contains("user " + user.name))) {
+                record_.open_deletions[user.name] = open_before[user.name];
+            }
             if (!plan_user(user)) {
                 spared.insert(user.name);
             }
@@ -111,6 +117,7 @@ class AccessPlanner {
             guard::UserChange{user.name, guard::UserChange::Kind::remove}, user, *found);
         if (steps_.all().size() > steps_before) {
             leaving_.insert(user.name);
+            record_.open_deletions[user.name].clear();
         }
         if (goes && found->exists) {
             record_.add_removed(path);

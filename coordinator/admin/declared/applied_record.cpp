@@ -127,6 +127,7 @@ void members(auto& json, AppliedRecord& record) {
                   agent_api::Converted{record.objects, store, coordinator::inventory_from_json});
     json("deleted", record.deleted);
     json.if_any("users", record.users);
+    json.if_any("open_deletions", record.open_deletions);
     json.required("digest", record.digest);
     json.required("previous_digest", record.previous_digest);
     json.required("gap", record.gap);

@@ -43,6 +43,9 @@ struct AppliedRecord {
     // The declared users. One that a file leaves out stays until its access has ended, or a file
     // has confirmed that it keeps it.
     std::set<std::string> users = {};
+    // The users marked for deletion whom a broker may still admit. A text names a way in that
+    // Ballast cannot close, and keeps the user here for as long as it is marked.
+    std::map<std::string, std::string> open_deletions = {};
 
     // The digests of the declarations that the record belongs to, and of the ones before.
     std::string digest = {};

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <ranges>
 
 #include "common/base/text.hpp"
 #include "coordinator/admin/declared/access_steps.hpp"
@@ -66,7 +67,7 @@ class DeclarationPass {
         }
         TRY_VOID(save());
         await_deleted_users();
-        return {};
+        return save();
     }
 
     // Declarations that no pass has seen yet must be judged before a file replaces them.
@@ -131,17 +132,21 @@ class DeclarationPass {
 
     // A deletion is not done while a broker may still admit the user, whichever pass has made it.
     void await_deleted_users() {
-        std::vector<std::string> users;
-        for (const auto& user : state_.declared->users) {
-            if (user.is_deleted) {
-                users.push_back(user.name);
+        auto& users = record_.open_deletions;
+        for (const auto& [user, left] : users) {
+            if (!left.empty()) {
+                report_.refused.push_back(
+                    fmt::format("user {}: {}. Remove its entry to accept that", user, left));
             }
         }
-        if (!only_looks() && !users.empty()) {
-            for (const auto& error : kafka_.await_revocations(users)) {
-                report_.add_failure("deleted users", error);
-            }
+        if (only_looks() || users.empty()) {
+            return;
         }
+        const auto errors = kafka_.await_revocations(to_vector(users | std::views::keys));
+        for (const auto& error : errors) {
+            report_.add_failure("deleted users", error);
+        }
+        std::erase_if(users, [&](const auto& one) { return errors.empty() && one.second.empty(); });
     }
 
     using StepNumbers = std::vector<std::size_t>;
@@ -184,7 +189,7 @@ class DeclarationPass {
             continue_batch(due, outcomes, [&](const StepNumbers& left) { return send(left); });
         }
         for (std::size_t i = 0; i < due.size(); ++i) {
-            finish(steps[due[i]], outcomes[i]);
+            finish(due[i], outcomes[i]);
         }
     }
 
@@ -200,13 +205,15 @@ class DeclarationPass {
         return saved ? kafka_.send_batch(changes_of(numbers)) : Outcomes(numbers.size(), saved);
     }
 
-    void finish(const PlannedStep& step, const Result<void>& outcome) {
-        if (!outcome) {
+    void finish(std::size_t number, const Result<void>& outcome) {
+        const auto& step = steps_.all()[number];
+        const auto* const user = std::get_if<DeclaredUserChange>(&steps_.changes()[number]);
+        // With this code, the user is deleted, and repeating that would not help.
+        if (!outcome && user != nullptr && outcome.error().code == "REVOCATION_NOT_ENFORCED") {
+            record_.open_deletions[user->user.name] = outcome.error().message;
+        } else if (!outcome) {
             report_.add_failure(step.subject, outcome.error());
-            // With this code, the change is made, and repeating it would not help.
-            if (outcome.error().code != "REVOCATION_NOT_ENFORCED") {
-                return;
-            }
+            return;
         }
         if (!only_looks()) {
             step.record();

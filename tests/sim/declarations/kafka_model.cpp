@@ -440,7 +440,10 @@ void KafkaModel::remove_login(const std::string& user) {
 Result<void> KafkaModel::send(const Approved<guard::UserChange>& change,
                               const document::DeclaredUser& user, const UserState& /*found*/) {
     if (change->kind == guard::UserChange::Kind::remove) {
-        return write([&] { remove_login(user.name); });
+        TRY_VOID(write([&] { remove_login(user.name); }));
+        return deletion_leaves.empty()
+                   ? Result<void>()
+                   : fail(ErrorKind::refused, deletion_leaves, "REVOCATION_NOT_ENFORCED");
     }
     TRY_VOID(validate(user));
     return write([&] {

@@ -62,6 +62,7 @@ class KafkaModel final : public KafkaAdmin {
     bool needs_another_mechanism = false;
     bool tells_lost_passwords = false;
     std::vector<Error> unenforced;  // what the brokers lack of any revocation
+    std::string deletion_leaves;    // a way in for a deleted user
     // These plant bugs: they hide from Ballast what it needs to know.
     bool hides_open_resources = false;
     bool hides_replaced_passwords = false;

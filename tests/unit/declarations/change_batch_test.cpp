@@ -111,6 +111,20 @@ TEST_F(DeclaredObjects, DeletedUsersAreNotDoneWhileABrokerMayAdmitThem) {
     pass();
     EXPECT_THAT(report_.waiting, IsEmpty());
     EXPECT_THAT(report_.refused, IsEmpty());
+    kafka_.unenforced = {{ErrorKind::refused, "kafka-1 has another principal builder", ""}};
+    pass();
+    EXPECT_THAT(report_.refused, IsEmpty()) << "a finished deletion holds up no later file";
+}
+
+TEST_F(DeclaredObjects, AWayInThatADeletionLeavesIsRefusedUntilTheEntryGoes) {
+    declare("users: [{name: u}]");
+    kafka_.deletion_leaves = "a ticket works";
+    EXPECT_THAT(declare("users: [{name: u, delete: true}]"), ElementsAre("deleted user u"));
+    EXPECT_THAT(report_.refused, ElementsAre(HasSubstr("a ticket works")));
+    EXPECT_THAT(pass(), IsEmpty());
+    EXPECT_THAT(report_.refused, ElementsAre(HasSubstr("a ticket works")));
+    declare("users: []");
+    EXPECT_THAT(report_.refused, IsEmpty());
 }
 
 TEST_F(DeclaredObjects, AnExternalUserLosesAclsThatWereNeverDeclared) {
