@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <optional>
 #include <set>
 #include <utility>
 
@@ -18,6 +19,23 @@
 #include "coordinator/state/declarations_file.hpp"
 
 namespace ballast::cli {
+namespace {
+
+std::optional<std::string> pending_deletion(const api::DeclarationReport& report,
+                                            const document::Declarations& stored) {
+    for (const auto& line : report.waiting) {
+        const auto is_about = [&](const document::DeclaredUser& user) {
+            return user.is_deleted && (line.starts_with("deleted users: ") ||
+                                       line.starts_with("user " + user.name + ": "));
+        };
+        if (std::ranges::any_of(stored.users, is_about)) {
+            return line;
+        }
+    }
+    return std::nullopt;
+}
+
+}  // namespace
 
 Result<document::Declarations> present_declarations(const Coordinator& coordinator) {
     TRY(const auto answer,
@@ -112,8 +130,20 @@ Result<int> DeclarationRounds::finish(const Coordinator& coordinator,
                     "the declarations are stored, but could not be compared with Kafka");
     }
     TRY_VOID(is_due ? pass(coordinator, stored) : Result<void>());
-    return waiting.waits() && !report_.waiting.empty() ? wait(coordinator, stored, waiting.deadline)
-                                                       : report_refusals();
+    if (waiting.waits() && !report_.waiting.empty()) {
+        return wait(coordinator, stored, waiting.deadline);
+    }
+    // Like `user delete`, this never succeeds while a deleted user may still get in.
+    const auto end = SystemClock().steady() + std::chrono::seconds{15};
+    while (const auto left = pending_deletion(report_, stored)) {
+        if (SystemClock().steady() >= end || InterruptWait().wait(std::chrono::seconds{1})) {
+            return fail(ErrorKind::refused,
+                        *left + ". The coordinator keeps trying; add --wait to wait for it",
+                        "REVOCATION_NOT_ENFORCED");
+        }
+        TRY_VOID(pass(coordinator, stored));
+    }
+    return report_refusals();
 }
 
 Result<int> DeclarationRounds::wait(const Coordinator& coordinator,
