@@ -49,6 +49,10 @@ class AccessPlanner {
                 spared.insert(user.name);
             }
         }
+        const auto names = to_set(declared_.users, &DeclaredUser::name);
+        for (auto* const users : {&record_.deleted_passwords, &record_.two_mechanisms}) {
+            std::erase_if(*users, [&](const auto& name) { return !names.contains(name); });
+        }
         plan_access(spared);
         record_.forget_removed(granted_);
     }
@@ -74,6 +78,7 @@ class AccessPlanner {
     std::set<kafka::Acl> was_applied_;
     std::set<std::string> leaving_;  // This pass deletes these users.
     std::optional<document::Document> document_;
+    std::optional<bool> is_emptied_;
 
     // An external user can have access without any credential in Kafka: by another CA's
     // certificate, a ticket or a token, and with ACLs that were never declared.
@@ -158,6 +163,36 @@ class AccessPlanner {
         return true;
     }
 
+    // Kafka has lost all its data if it has no password, ACL or topic, although some were applied.
+    bool is_emptied() {
+        if (!is_emptied_) {
+            const auto has_any = [](const auto& acls) { return acls && !acls->empty(); };
+            is_emptied_ = present_.logins.empty() && !has_any(present_.acls) &&
+                          (!record_.objects.topics.empty() || has_any(record_.objects.acls)) &&
+                          !kafka_.has_client_topics().value_or(true);
+        }
+        return *is_emptied_;
+    }
+
+    // Kafka's tool deletes one mechanism at a time, so a pass can come between the two.
+    bool is_password_deleted(const std::string& user, const UserState& found) {
+        const bool has_both = present_.logins.contains(user + " SCRAM-SHA-256") &&
+                              present_.logins.contains(user + " SCRAM-SHA-512");
+        const bool was_deleted = record_.deleted_passwords.erase(user) != 0;
+        const bool had_both = record_.two_mechanisms.erase(user) != 0;
+        const bool is_deleted =
+            found.has_lost_password
+                ? was_deleted || !is_emptied()
+                : found.needs_password && found.is_in_kafka && had_both && !has_both;
+        if (is_deleted) {
+            record_.deleted_passwords.insert(user);
+        }
+        if (has_both || (had_both && is_deleted)) {
+            record_.two_mechanisms.insert(user);
+        }
+        return is_deleted;
+    }
+
     void plan_credentials(DeclaredUser user, UserState found) {
         using enum guard::UserChange::Kind;
         const auto subject = "user " + user.name;
@@ -179,10 +214,10 @@ class AccessPlanner {
             granted_.insert(path);
         }
         // Somebody may have deleted it after a leak. Only upkeep/lost_users can prove a mere loss.
-        if (found.has_lost_password && !found.differs_from_file && revoked.empty()) {
+        if (is_password_deleted(user.name, found) && !found.differs_from_file && revoked.empty()) {
             report_.drift.push_back(fmt::format(
-                "user {0} cannot log in, because its password was deleted in Kafka; run `ballast "
-                "user rotate {0}`, or put a new password into its passwordFile",
+                "user {0} cannot log in, because its password was deleted in Kafka or lost; run "
+                "`ballast user rotate {0}`, or put a new password into its passwordFile",
                 user.name));
             found.needs_password = false;
         }

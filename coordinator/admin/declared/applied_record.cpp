@@ -128,6 +128,8 @@ void members(auto& json, AppliedRecord& record) {
     json("deleted", record.deleted);
     json.if_any("users", record.users);
     json.if_any("open_deletions", record.open_deletions);
+    json.if_any("deleted_passwords", record.deleted_passwords);
+    json.if_any("two_mechanisms", record.two_mechanisms);
     json.required("digest", record.digest);
     json.required("previous_digest", record.previous_digest);
     json.required("gap", record.gap);

@@ -46,6 +46,10 @@ struct AppliedRecord {
     // The users marked for deletion whom a broker may still admit. A text names a way in that
     // Ballast cannot close, and keeps the user here for as long as it is marked.
     std::map<std::string, std::string> open_deletions = {};
+    // The declared users whose passwords were deleted with Kafka's tools, and those who have had
+    // both SCRAM mechanisms.
+    std::set<std::string> deleted_passwords = {};
+    std::set<std::string> two_mechanisms = {};
 
     // The digests of the declarations that the record belongs to, and of the ones before.
     std::string digest = {};

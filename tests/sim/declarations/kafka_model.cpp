@@ -283,6 +283,7 @@ Result<KafkaState> KafkaModel::read(const ReadScope& scope) {
     KafkaState state;
     if (scope.has_access) {
         state.inventory = {.quotas = quotas, .acls = acls};
+        state.inventory.logins = listed_logins;
     }
     for (const auto& [name, topic] : topics) {
         if (std::ranges::count(scope.topics, name) == 0) {

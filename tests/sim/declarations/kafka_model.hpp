@@ -61,8 +61,9 @@ class KafkaModel final : public KafkaAdmin {
     bool allows_deletion = true;
     bool needs_another_mechanism = false;
     bool tells_lost_passwords = false;
-    std::vector<Error> unenforced;  // what the brokers lack of any revocation
-    std::string deletion_leaves;    // a way in for a deleted user
+    std::set<std::string> listed_logins;  // as in the inventory
+    std::vector<Error> unenforced;        // what the brokers lack of any revocation
+    std::string deletion_leaves;          // a way in for a deleted user
     // These plant bugs: they hide from Ballast what it needs to know.
     bool hides_open_resources = false;
     bool hides_replaced_passwords = false;

@@ -145,6 +145,31 @@ TEST_F(DeclaredObjects, APasswordThatWasDeletedByHandStaysDeleted) {
     EXPECT_EQ(kafka_.logins["u"], "new");
 }
 
+TEST_F(DeclaredObjects, AnEmptiedKafkaGetsThePasswordsThatNobodyHadDeleted) {
+    kafka_.tells_lost_passwords = true;
+    declare("topics: [{name: b}]\nusers: [{name: u}, {name: leaked}]");
+    const auto password = kafka_.logins.at("u");
+    kafka_.logins.erase("leaked");
+    pass();
+    kafka_.logins.clear();
+    kafka_.topics.clear();
+    pass();
+    EXPECT_EQ(kafka_.logins["u"], password);
+    EXPECT_FALSE(kafka_.logins.contains("leaked"));
+}
+
+TEST_F(DeclaredObjects, OneOfTwoMechanismsThatWasDeletedByHandStaysDeleted) {
+    declare("users: [{name: u}]");
+    kafka_.listed_logins = {"u SCRAM-SHA-256", "u SCRAM-SHA-512"};
+    pass();
+    kafka_.listed_logins.erase("u SCRAM-SHA-512");
+    kafka_.needs_another_mechanism = true;
+    for (int i = 0; i < 2; ++i) {
+        EXPECT_THAT(pass(), IsEmpty());
+        EXPECT_THAT(report_.drift, ElementsAre(HasSubstr("ballast user rotate u")));
+    }
+}
+
 TEST_F(DeclaredObjects, OnlyTheRefusedChangesOfABatchLoseTheirOverrides) {
     declare(
         "topics: [{name: b, config: {retention.ms: 10}}, {name: c, config: {retention.ms: 10}}]");
