@@ -128,8 +128,14 @@ Result<std::vector<kafka::ScramMechanism>> ClusterIssuer::mechanisms(const std::
 Outcomes ClusterIssuer::set_passwords(kafka::ScramMechanism mechanism,
                                       std::vector<kafka::ScramPassword> passwords) {
     std::vector<std::string> users;
+    const auto& revoked = revocations();
     for (auto& one : passwords) {
         one.salt = random_hex(kSaltBytes);
+        // This tells agent/extensions/Revocation.java that the password is newer than the
+        // revocation, so that its next rotation closes no connection. Anybody can see a salt.
+        if (const auto entry = revoked.find(one.user); entry != revoked.end()) {
+            one.salt = fmt::format("{:x}-{}", entry->second.number & 0xffffff, one.salt);
+        }
         users.emplace_back(one.user);
     }
     auto request = guard::request_for(approvals_, mechanism, passwords);
