@@ -218,15 +218,28 @@ Result<void> note_password_holder(const ClusterFolder& folder, const std::string
 
 std::vector<std::string> read_password_holders(const ClusterFolder& folder) {
     const auto text = read_file(folder.pki() / kRemovedHosts).value_or("");
-    const auto digests = text.empty() ? std::set<std::string>() : password_digests(folder);
     std::set<std::string> hosts;
     for (const auto line : split(text, '\n')) {
-        if (const auto words = split(line, ' ');
-            words.size() == 2 && digests.contains(std::string(words[1]))) {
-            hosts.emplace(words[0]);
+        hosts.emplace(line.substr(0, line.find(' ')));
+    }
+    hosts.erase("");
+    return {hosts.begin(), hosts.end()};
+}
+
+Result<void> forget_replaced_passwords(const ClusterFolder& folder) {
+    const auto digests = password_digests(folder);
+    if (digests.empty() || read_password_holders(folder).empty()) {
+        return {};
+    }
+    TRY(const auto lock, lock_hosts(folder));
+    TRY(const auto text, read_file(folder.pki() / kRemovedHosts));
+    std::string kept;
+    for (const auto line : split(text, '\n')) {
+        if (digests.contains(std::string(line.substr(line.find(' ') + 1)))) {
+            kept += std::string(line) + "\n";
         }
     }
-    return {hosts.begin(), hosts.end()};
+    return write_file_durably(folder.pki() / kRemovedHosts, kept, kPrivateFile);
 }
 
 Result<void> save_report(const ClusterFolder& folder, const std::string& name,

@@ -118,6 +118,8 @@ Result<std::string> find_replication_password(const ClusterFolder& folder);
 Result<void> note_password_holder(const ClusterFolder& folder, const std::string& host);
 // Returns the noted hosts that know a password which has not been replaced.
 std::vector<std::string> read_password_holders(const ClusterFolder& folder);
+// Call it when every node has loaded the present passwords. Errors: io.
+Result<void> forget_replaced_passwords(const ClusterFolder& folder);
 
 // A new value for an ID of NodeRequests.
 std::string new_request_id();

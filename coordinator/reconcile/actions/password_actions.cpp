@@ -79,6 +79,8 @@ Result<ActionReport> find_outdated_passwords(const ActionContext& context,
             report.items.push_back(node);
         }
     }
+    TRY_VOID(report.items.empty() ? forget_replaced_passwords(context.cluster.folder)
+                                  : Result<void>());
     return report;
 }
 
