@@ -114,6 +114,7 @@ class History {
         const auto consent = consents_.extract(state);
         if (consent) {
             consent.mapped()->is_fresh = false;
+            lost_.intents.erase(consent.mapped());
             ++outcome_.confirmed_losses;
         }
         return !consent.empty();
