@@ -67,8 +67,11 @@ TEST_F(JoinedHosts, ARemovedHostIsAFindingUntilItsPasswordIsReplaced) {
     const auto old = parse_replication_passwords(find_replication_password(home_).value()).current;
     ASSERT_TRUE(write_file_durably(
         file, to_text({.current = "new", .previous = old, .first = old, .serial = 2})));
+    ASSERT_TRUE(forget_replaced_passwords(home_));
     EXPECT_EQ(findings().back().code, "PASSWORD_NOT_REPLACED");
     ASSERT_TRUE(write_file_durably(file, to_text({.current = "new", .first = old, .serial = 3})));
+    EXPECT_FALSE(findings().empty()) << "the nodes accept it until they have restarted";
+    ASSERT_TRUE(forget_replaced_passwords(home_));
     EXPECT_TRUE(findings().empty());
 }
 
