@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <utility>
 
 #include "common/base/collect.hpp"
 #include "common/document/principals.hpp"
@@ -39,12 +38,7 @@ class AccessPlanner {
 
     void plan() {
         std::set<std::string> spared;
-        auto open_before = std::exchange(record_.open_deletions, {});
         for (const auto& user : declared_.users) {
-            if (user.is_deleted && (open_before.contains(user.name) ||
-                                    !record_.deleted.contains("user " + user.name))) {
-                record_.open_deletions[user.name] = open_before[user.name];
-            }
             if (!plan_user(user)) {
                 spared.insert(user.name);
             }
@@ -53,6 +47,8 @@ class AccessPlanner {
         for (auto* const users : {&record_.deleted_passwords, &record_.two_mechanisms}) {
             std::erase_if(*users, [&](const auto& name) { return !names.contains(name); });
         }
+        std::erase_if(record_.open_deletions,
+                      [&](const auto& one) { return !names.contains(one.first); });
         plan_access(spared);
         record_.forget_removed(granted_);
     }
@@ -106,6 +102,7 @@ class AccessPlanner {
         }
         const auto path = user_path(user.name);
         if (!user.is_deleted) {
+            record_.open_deletions.erase(user.name);
             if (!record_.overrides.contains(path)) {
                 plan_credentials(user, *found);
             }
@@ -113,7 +110,8 @@ class AccessPlanner {
         }
         const auto& acls = record_.objects.acls;
         const auto principal = "User:" + user.name;
-        const bool has_acls = acls && !record_.deleted.contains("user " + user.name) &&
+        const bool was_deleted = record_.deleted.contains("user " + user.name);
+        const bool has_acls = acls && !was_deleted &&
                               std::ranges::count(*acls, principal, &kafka::Acl::principal) != 0;
         EntryMarks marks(record_, now_.is_new_file, path, marks_of(user), user.confirm);
         const auto steps_before = steps_.all().size();
@@ -123,6 +121,8 @@ class AccessPlanner {
         if (steps_.all().size() > steps_before) {
             leaving_.insert(user.name);
             record_.open_deletions[user.name].clear();
+        } else if (goes && !was_deleted) {  // A command may have deleted it, and failed.
+            record_.open_deletions.try_emplace(user.name);
         }
         if (goes && found->exists) {
             record_.add_removed(path);
