@@ -283,6 +283,7 @@ Result<KafkaState> KafkaModel::read(const ReadScope& scope) {
     KafkaState state;
     if (scope.has_access) {
         state.inventory = {.quotas = quotas, .acls = acls};
+        state.inventory.logins = listed_logins;
     }
     for (const auto& [name, topic] : topics) {
         if (std::ranges::count(scope.topics, name) == 0) {
@@ -440,7 +441,10 @@ void KafkaModel::remove_login(const std::string& user) {
 Result<void> KafkaModel::send(const Approved<guard::UserChange>& change,
                               const document::DeclaredUser& user, const UserState& /*found*/) {
     if (change->kind == guard::UserChange::Kind::remove) {
-        return write([&] { remove_login(user.name); });
+        TRY_VOID(write([&] { remove_login(user.name); }));
+        return deletion_leaves.empty()
+                   ? Result<void>()
+                   : fail(ErrorKind::refused, deletion_leaves, "REVOCATION_NOT_ENFORCED");
     }
     TRY_VOID(validate(user));
     return write([&] {

@@ -111,6 +111,20 @@ TEST_F(DeclaredObjects, DeletedUsersAreNotDoneWhileABrokerMayAdmitThem) {
     pass();
     EXPECT_THAT(report_.waiting, IsEmpty());
     EXPECT_THAT(report_.refused, IsEmpty());
+    kafka_.unenforced = {{ErrorKind::refused, "kafka-1 has another principal builder", ""}};
+    pass();
+    EXPECT_THAT(report_.refused, IsEmpty()) << "a finished deletion holds up no later file";
+}
+
+TEST_F(DeclaredObjects, AWayInThatADeletionLeavesIsRefusedUntilTheEntryGoes) {
+    declare("users: [{name: u}]");
+    kafka_.deletion_leaves = "a ticket works";
+    EXPECT_THAT(declare("users: [{name: u, delete: true}]"), ElementsAre("deleted user u"));
+    EXPECT_THAT(report_.refused, ElementsAre(HasSubstr("a ticket works")));
+    EXPECT_THAT(pass(), IsEmpty());
+    EXPECT_THAT(report_.refused, ElementsAre(HasSubstr("a ticket works")));
+    declare("users: []");
+    EXPECT_THAT(report_.refused, IsEmpty());
 }
 
 TEST_F(DeclaredObjects, AnExternalUserLosesAclsThatWereNeverDeclared) {
@@ -129,6 +143,31 @@ TEST_F(DeclaredObjects, APasswordThatWasDeletedByHandStaysDeleted) {
     kafka_.password_files["u"] = "new";
     pass();
     EXPECT_EQ(kafka_.logins["u"], "new");
+}
+
+TEST_F(DeclaredObjects, AnEmptiedKafkaGetsThePasswordsThatNobodyHadDeleted) {
+    kafka_.tells_lost_passwords = true;
+    declare("topics: [{name: b}]\nusers: [{name: u}, {name: leaked}]");
+    const auto password = kafka_.logins.at("u");
+    kafka_.logins.erase("leaked");
+    pass();
+    kafka_.logins.clear();
+    kafka_.topics.clear();
+    pass();
+    EXPECT_EQ(kafka_.logins["u"], password);
+    EXPECT_FALSE(kafka_.logins.contains("leaked"));
+}
+
+TEST_F(DeclaredObjects, OneOfTwoMechanismsThatWasDeletedByHandStaysDeleted) {
+    declare("users: [{name: u}]");
+    kafka_.listed_logins = {"u SCRAM-SHA-256", "u SCRAM-SHA-512"};
+    pass();
+    kafka_.listed_logins.erase("u SCRAM-SHA-512");
+    kafka_.needs_another_mechanism = true;
+    for (int i = 0; i < 2; ++i) {
+        EXPECT_THAT(pass(), IsEmpty());
+        EXPECT_THAT(report_.drift, ElementsAre(HasSubstr("ballast user rotate u")));
+    }
 }
 
 TEST_F(DeclaredObjects, OnlyTheRefusedChangesOfABatchLoseTheirOverrides) {
