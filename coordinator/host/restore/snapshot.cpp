@@ -99,7 +99,7 @@ Result<void> add_remote_secrets(const CoordinatorGet& get, Backup& backup) {
                !file.first.starts_with("users/");
     });
     // This workstation's file may have an administrator's own token.
-    if (const auto tokens = JsonView(*answer).string("default_tokens")) {
+    if (const auto tokens = JsonView(answer).string("default_tokens")) {
         files["coordinator/token"] = *tokens;
     }
     files.merge(backup.files);
