@@ -22,6 +22,34 @@
 namespace ballast::coordinator {
 namespace {
 
+struct ListSummary {
+    std::string text;       // as it is stored
+    std::string digest;     // without the entries that have expired
+    std::size_t names = 0;  // of Kafka's users
+    bool has_operators = false;
+    std::chrono::sys_seconds next_expiry{};
+    bool has_expired_entries = false;
+};
+
+// A long list is parsed only when its summary may differ from the earlier one.
+ListSummary summarize(const ClusterFolder& folder, const ListSummary& earlier, WallTime now) {
+    auto text = read_file(folder.root / kRevocationsPath, kLargestRevocations).value_or("");
+    if (!text.empty() && text == earlier.text && !earlier.has_expired_entries &&
+        std::chrono::floor<std::chrono::seconds>(now) <= earlier.next_expiry) {
+        return earlier;
+    }
+    auto list = parse_revocations(text).value_or(Revocations());
+    ListSummary summary{.text = std::move(text), .next_expiry = kRevokedForGood};
+    summary.has_expired_entries = drop_expired_revocations(list, now);
+    summary.digest = revocations_digest(list);
+    summary.has_operators = revokes_operator_certificates(list);
+    for (const auto& [name, entry] : list) {
+        summary.names += is_token_subject(name) ? 0U : 1U;
+        summary.next_expiry = std::min(summary.next_expiry, entry.expires);
+    }
+    return summary;
+}
+
 class RevocationKeeper {
   public:
     RevocationKeeper(const UpkeepParts& parts, const ClusterFolder& folder,
@@ -52,9 +80,8 @@ class RevocationKeeper {
     const UpkeepParts& parts_;
     const ClusterFolder& folder_;
     const Administer& administer_;
-    std::string digest_;
-    std::size_t names_ = 0;
-    bool revokes_users_ = false;
+    ListSummary list_;
+    bool has_mtls_ = false;
     SteadyTime next_read_;
     SteadyTime next_delivery_;
     SteadyTime next_comparison_;
@@ -67,39 +94,39 @@ class RevocationKeeper {
 
     boost::asio::awaitable<void> compare() {
         std::optional<Notice> found;
+        bool has_mtls = has_mtls_;
         AdminWork work = [&](const AdminCluster& cluster) {
             found = compare_clocks(cluster);
+            has_mtls = has_mtls_listener(cluster);
             return std::string();
         };
         (void)co_await administer_(std::move(work));  // Without an answer, nothing is known.
         wrong_clock_ = std::move(found);
+        has_mtls_ = has_mtls;
         next_comparison_ = parts_.clock.steady() + (wrong_clock_ ? kRetry : kGrace);
     }
 
     // An entry that has expired makes every node outdated, and the delivery removes it.
     boost::asio::awaitable<void> read() {
         const auto now = parts_.clock.wall();
-        const auto found = co_await run_blocking(parts_.disk, [this, now] {
-            auto list = read_revocations(folder_);
-            if (!wrong_clock_) {
-                drop_expired_revocations(list, now);
-            }
-            auto digest = revocations_digest(list);
-            std::erase_if(list, [](const auto& one) { return is_token_subject(one.first); });
-            return std::tuple(std::move(digest), list.size(), !list.empty());
+        auto found = co_await run_blocking(parts_.disk, [this, now] {
+            return summarize(folder_, list_, wrong_clock_ ? WallTime() : now);
         });
-        if (std::exchange(digest_, std::get<0>(found)) != std::get<0>(found)) {
+        if (found.digest != list_.digest) {
             metadata_ = {};
         }
-        std::tie(std::ignore, names_, revokes_users_) = found;
+        list_ = std::move(found);
         next_read_ = parts_.clock.steady() + kRetry;
     }
+
+    bool concerns_brokers() const { return list_.names > 0 || (has_mtls_ && list_.has_operators); }
 
     std::set<std::string> outdated_nodes() const {
         std::set<std::string> names;
         const auto& view = parts_.views.view();
         for (const auto& node : view.nodes) {
-            if (is_fresh(view, node.heard) && node.revocations_held.value_or(digest_) != digest_) {
+            if (is_fresh(view, node.heard) &&
+                node.revocations_held.value_or(list_.digest) != list_.digest) {
                 names.insert(node.name);
             }
         }
@@ -127,7 +154,7 @@ class RevocationKeeper {
     boost::asio::awaitable<void> follow() {
         const auto proofs = revocation_proofs(parts_.views.view());
         const auto awaits = [&](const RevocationProof& one) { return metadata_.awaits(one); };
-        if (!revokes_users_ || parts_.clock.steady() < next_follow_ ||
+        if (!concerns_brokers() || parts_.clock.steady() < next_follow_ ||
             std::ranges::none_of(proofs, awaits)) {
             co_return;
         }
@@ -146,9 +173,9 @@ class RevocationKeeper {
         const auto now = parts_.clock.steady();
         auto before = std::exchange(unenforced_since_, {});
         std::vector<Unenforced> lasting;
-        if (revokes_users_) {
+        if (concerns_brokers()) {
             for (auto& broker :
-                 find_unenforced(revocation_proofs(parts_.views.view()), digest_, metadata_)) {
+                 find_unenforced(revocation_proofs(parts_.views.view()), list_.digest, metadata_)) {
                 const auto since = before.try_emplace(broker.node, now).first->second;
                 unenforced_since_[broker.node] = since;
                 if (!broker.may_pass || now - since >= kGrace) {
@@ -157,7 +184,7 @@ class RevocationKeeper {
             }
         }
         auto notices = unenforced_notices(lasting);
-        for (const auto& other : {wrong_clock_, filling_list_notice(names_)}) {
+        for (const auto& other : {wrong_clock_, filling_list_notice(list_.names)}) {
             if (other) {
                 notices.push_back(*other);
             }

@@ -123,7 +123,8 @@ Result<void> check_users_have_new_certificates(const ClusterFolder& folder,
                : fail(ErrorKind::refused,
                       fmt::format("cannot remove the old CA: these users still have certificates "
                                   "that it signed and would be locked out: {}. Run `ballast user "
-                                  "rotate NAME` to issue a new certificate, or `ballast user "
+                                  "rotate NAME --certificate-only` to issue a new certificate, or "
+                                  "`ballast user "
                                   "delete NAME` to delete the user",
                                   join(old, ", ")),
                       kLocksOut);

@@ -271,6 +271,11 @@ Result<AdminAnswer> end_access(const AdminCluster& cluster, const AdminRequest& 
     if (needs_agents) {
         (void)deliver_revocations(cluster, cluster.nodes);  // The reports show what has failed.
         answer.body["not_enforced"] = unconfirmed_agents(cluster);
+        if (has_mtls_listener(cluster)) {
+            for (const auto& broker : enforce_revocations(cluster, std::chrono::seconds{10})) {
+                answer.body["not_enforced"].append(broker.node + " " + broker.reason);
+            }
+        }
     }
     return answer;
 }

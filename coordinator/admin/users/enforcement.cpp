@@ -99,6 +99,11 @@ bool has_sasl_listener(const document::Document& document) {
 
 }  // namespace
 
+bool has_mtls_listener(const AdminCluster& cluster) {
+    const auto document = cluster.document();
+    return document && required_credentials(*document).certificate;
+}
+
 void follow_metadata(const AdminCluster& cluster, const std::vector<RevocationProof>& proofs,
                      MetadataProgress& progress) {
     const auto document = cluster.document();
@@ -192,7 +197,8 @@ std::vector<Unenforced> enforce_revocations(const AdminCluster& cluster,
         // The proofs show what a failure means.
         is_delivered = is_delivered || deliver_revocations(cluster, cluster.nodes).has_value();
         const auto list = read_revocations(cluster.folder);
-        if (!revokes_kafka_users(list)) {
+        if (!revokes_kafka_users(list) &&
+            !(revokes_operator_certificates(list) && has_mtls_listener(cluster))) {
             return {};
         }
         const auto proofs = ask_for_proofs(cluster);

@@ -18,6 +18,9 @@ namespace ballast {
 Result<void> deliver_revocations(const AdminCluster& cluster,
                                  const std::vector<NodeIdentity>& nodes);
 
+// Such a listener also accepts the certificates of operators.
+bool has_mtls_listener(const AdminCluster& cluster);
+
 // Asks the brokers that `progress` awaits. Its first call must follow the change.
 void follow_metadata(const AdminCluster& cluster, const std::vector<RevocationProof>& proofs,
                      MetadataProgress& progress);

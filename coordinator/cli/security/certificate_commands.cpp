@@ -114,7 +114,8 @@ std::string authority_step_text(AuthorityStep step, const ClusterFolder& folder,
         case AuthorityStep::sign:
             return fmt::format(
                 "Step 2 of 3: {} have certificates signed by the new CA. Reissue each client "
-                "certificate with `ballast user rotate NAME`, {}then run this command again.\n",
+                "certificate with `ballast user rotate NAME --certificate-only`, {}then run this "
+                "command again.\n",
                 nodes,
                 is_on_machines(folder)
                     ? "run `ballast certificates refresh` on every other workstation, "
