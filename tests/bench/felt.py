@@ -91,6 +91,15 @@ def running_seconds(pid: int, thread_name: str = "") -> float:
     return total / 1e9
 
 
+def coordinator_pid(cluster):
+    for process in pathlib.Path("/proc").glob("[0-9]*"):
+        with contextlib.suppress(OSError):
+            words = (process / "cmdline").read_text().split("\0")
+            if words[0].endswith("ballast-coordinator") and str(cluster.cluster / "coordinator") in words:
+                return int(process.name)
+    raise SystemExit("the coordinator does not run")
+
+
 def wait_for(what: str, seconds: float, condition: Callable[[], bool]) -> None:
     until = time.monotonic() + seconds
     while not condition():

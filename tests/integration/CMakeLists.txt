@@ -272,6 +272,10 @@ foreach(test join_test lost_coordinator_test maintenance_test tiered_test)
     SKIP_RETURN_CODE 77 ENVIRONMENT "BALLAST_BIN=${BALLAST_BIN}")
 endforeach()
 
+add_test(NAME ending_access_test COMMAND ${own_network} ${CMAKE_CURRENT_SOURCE_DIR}/ending_access_test)
+set_tests_properties(ending_access_test PROPERTIES LABELS "integration;slow" PROCESSORS 2 TIMEOUT 2400
+  SKIP_RETURN_CODE 77 ENVIRONMENT "BALLAST_BIN=${BALLAST_BIN}")
+
 add_test(NAME tiered_test.strict COMMAND ${own_network} ${CMAKE_CURRENT_SOURCE_DIR}/tiered_test --strict)
 set_tests_properties(tiered_test.strict PROPERTIES LABELS "integration;slow" PROCESSORS 2 TIMEOUT 1200
   ENVIRONMENT "BALLAST_BIN=${BALLAST_BIN}")

@@ -19,6 +19,8 @@
 #include "common/kafka/exchange.hpp"
 #include "common/kafka/metadata.hpp"
 #include "common/kafka/scram_users.hpp"
+#include "common/net/connect.hpp"
+#include "common/net/run_here.hpp"
 #include "coordinator/admin/support/log_source.hpp"
 #include "coordinator/admin/users/revoked_users.hpp"
 #include "coordinator/credentials/user_accounts.hpp"
@@ -34,6 +36,19 @@ Result<kafka::Metadata> read_registered_brokers(const AdminCluster& cluster) {
             return kafka::ask_metadata(exchange, {}, limit);
         },
         agent_api::kAnswerLimit);
+}
+
+boost::asio::awaitable<Result<boost::system::error_code>> try_port(std::string address, int port) {
+    boost::asio::ip::tcp::socket socket(co_await boost::asio::this_coro::executor);
+    co_return co_await connect_to(socket, std::move(address), static_cast<std::uint16_t>(port),
+                                  std::chrono::seconds{1});
+}
+
+// A host that does not answer at all may be cut off, and still serve the clients beside it.
+bool refuses_clients(const AdminCluster& cluster, const NodeIdentity& broker) {
+    const auto document = cluster.document();
+    return document && run_here(try_port(broker.address, clients_listener(document->kafka).port)) ==
+                           boost::system::error_code(boost::asio::error::connection_refused);
 }
 
 std::vector<RevocationProof> ask_for_proofs(const AdminCluster& cluster) {
@@ -58,7 +73,8 @@ std::vector<RevocationProof> ask_for_proofs(const AdminCluster& cluster) {
         const auto is_it = [id = brokers[i].id](const auto& broker) { return broker.id == id; };
         proofs.push_back(
             {.node = brokers[i].name,
-             .is_registered = !*metadata || std::ranges::any_of((*metadata)->brokers, is_it)});
+             .is_registered = !*metadata || std::ranges::any_of((*metadata)->brokers, is_it),
+             .may_serve = !refuses_clients(cluster, brokers[i])});
     }
     return proofs;
 }

@@ -19,7 +19,9 @@ std::optional<Unenforced> judge_enforcement(const RevocationProof& broker, std::
                                             const MetadataProgress& metadata) {
     namespace obstacles = agent_api::revocation_obstacle;
     if (!broker.answers) {
-        if (!broker.is_registered) {
+        // Kafka also drops a broker that is only cut off from the controllers.
+        const bool has_proved = broker.held == digest && metadata.applied.contains(broker.node);
+        if (!broker.is_registered && (!broker.may_serve || has_proved)) {
             return std::nullopt;
         }
         return Unenforced{broker.node, "may be running, but its agent does not answer",

@@ -4,6 +4,7 @@ import argparse
 import json
 import pathlib
 
+import applies
 import bulk
 import commands
 import logs
@@ -16,7 +17,7 @@ from objects import started
 from timing import TOOL
 
 # These steps start their own clusters.
-SEPARATE = {"bulk": bulk.measure, "plans": plans.measure}
+SEPARATE = {"bulk": bulk.measure, "plans": plans.measure, "applies": applies.measure}
 # These share one cluster that has all objects, in this order.
 SHARED = {
     "objects": commands.time_objects,

@@ -117,15 +117,6 @@ class Api:
         ]
 
 
-def coordinator_pid(cluster):
-    for process in pathlib.Path("/proc").glob("[0-9]*"):
-        with contextlib.suppress(OSError):
-            words = (process / "cmdline").read_text().split("\0")
-            if words[0].endswith("ballast-coordinator") and str(cluster.cluster / "coordinator") in words:
-                return int(process.name)
-    raise SystemExit("the coordinator does not run")
-
-
 def peak_mib(pid):
     """It is the peak since the last call."""
     peak = int(re.search(r"VmHWM:\s+(\d+)", pathlib.Path(f"/proc/{pid}/status").read_text())[1]) / 1024

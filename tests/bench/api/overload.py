@@ -14,8 +14,8 @@ import subprocess
 import time
 
 import clusters
-from felt import wait_for, wait_until_quiet
-from objects import Api, coordinator_pid, inventory, peak_mib, started, write_export
+from felt import coordinator_pid, wait_for, wait_until_quiet
+from objects import Api, inventory, peak_mib, started, write_export
 
 MEMORY_LIMIT = 512 << 20
 MOST_VALUES = 1_000_000

@@ -1,5 +1,6 @@
-"""Measures what the check for revoked users costs a broker that gets one small record per request.
+"""Measures what revocations cost. declared.py has the steps `deletion` and `idle`.
 
+The step `check` measures the check for revoked users in a broker that gets one small record per request.
 Two brokers of Kafka 4.4 take turns: an unchanged one, and one with Ballast's Java classes and 1,000
 revoked users. Their difference is within the noise, so the check's own time is measured too. The
 listener has SCRAM without TLS, whose requests are the cheapest that the check can meet.
@@ -18,6 +19,7 @@ import tempfile
 import time
 
 import clusters
+import declared
 import report
 from felt import running_seconds, wait_for
 
@@ -124,10 +126,7 @@ class Broker:
         return (self.busy_seconds() - before) * 1e6 / REQUESTS
 
 
-def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--runs", type=int, default=9)
-    runs = parser.parse_args().runs
+def measure_check(runs: int) -> tuple[dict, dict]:
     with contextlib.ExitStack() as stack:
         folder = pathlib.Path(stack.enter_context(tempfile.TemporaryDirectory()))
         classes = shutil.copytree(CLASSES, folder / "classes")
@@ -158,8 +157,26 @@ def main() -> None:
         print(f"  {name}: {row['median']} µs of CPU per request ({row['least']} to {row['most']})")
     print(f"  the check: {check_ns:.0f} ns per request")
     print(f"  following the list: {100 * polled / elapsed:.2f}% of a core")
+    return figures, {"check_percent": 100 * own_us / statistics.median(samples["unchanged"])}
+
+
+def main() -> None:
+    steps = {
+        "check": lambda: measure_check(options.runs),
+        "deletion": declared.measure_deletion,
+        "idle": declared.measure_idle,
+    }
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--runs", type=int, default=9, help="of the step `check`")
+    parser.add_argument("--only", nargs="+", choices=steps, default=list(steps))
+    options = parser.parse_args()
+    figures, values = {}, {}
+    for name in options.only:
+        its_figures, its_values = steps[name]()
+        figures |= its_figures
+        values |= its_values
     goals = json.loads((HERE / "goals.json").read_text())
-    values = {"check_percent": 100 * own_us / statistics.median(samples["unchanged"])}
+    goals = {name: goals[name] for name in values}
     report.write("revocations", figures, goals, values, report.judge(goals, values))
 
 

@@ -35,8 +35,8 @@ def replication_factor(cluster):
 
 @judges("scale")
 def fourth_broker(cluster):
-    def used_brokers():
-        return {one for topic in cluster.kafka.topics() for each in replicas(cluster, topic) for one in each}
+    def used_brokers(topics):
+        return {one for topic in topics for each in replicas(cluster, topic) for one in each}
 
     cluster.settle()
     with cluster.load(cluster.topic("scaled", replicas=[[0, 1, 2]] * 6)):
@@ -44,5 +44,7 @@ def fourth_broker(cluster):
         assert cluster.broker_ids() == [0, 1, 2, 3]
         assert any(3 in each for each in replicas(cluster, "scaled"))
         cluster.ballast("scale kafka 3 --throttle 100MB/s --wait")
-        assert cluster.broker_ids() == [0, 1, 2] and used_brokers() == {0, 1, 2}
+        assert cluster.broker_ids() == [0, 1, 2]
+        assert used_brokers(set(cluster.kafka.topics()) - {"__ballast_canary"}) == {0, 1, 2}
+        eventually(lambda: used_brokers(["__ballast_canary"]) == {0, 1, 2})
         assert "kafka-3" not in cluster.jvms()

@@ -57,6 +57,15 @@ TEST(RevocationProofs, ABrokerWithTheListCountsOnlyAfterItHasAppliedTheMetadata)
     EXPECT_EQ(left_after(100, false), 0U);
 }
 
+TEST(RevocationProofs, ABrokerThatNobodyReachesMayStillServe) {
+    RevocationProof cut_off{.node = "cut-off", .is_registered = false, .may_serve = true};
+    const MetadataProgress applied{.applied = {"cut-off"}};
+    EXPECT_EQ(find_unenforced({cut_off}, "new", applied).size(), 1U);
+    cut_off.held = "new";
+    EXPECT_EQ(find_unenforced({cut_off}, "new", {}).size(), 1U);
+    EXPECT_EQ(find_unenforced({cut_off}, "new", applied).size(), 0U);
+}
+
 TEST(RevocationProofs, TheClockIsWrongIfHalfOfTheAgentsDisagree) {
     const WallTime now{std::chrono::days{20'000}};
     const auto near = now + std::chrono::seconds{50};
