@@ -260,7 +260,7 @@ spec:
         - ballast-coordinator
         env:
         - name: BALLAST_VALUES_CHECKSUM
-          value: 5c654da8945f072c1de1bfcd1be57d733940072158a575a8c6dcca2b63ba64df
+          value: 9a940a0893b1d5e058dce72ba119f4c8585bf8c73340e0ccbfbfac628bdea850
         - name: BALLAST_POD_NAME
           valueFrom:
             fieldRef:
@@ -1539,7 +1539,7 @@ metadata:
     ballast.dev/replicas: '2'
     ballast.dev/storage: 1Ti
     ballast.dev/storage-disk-2: 2Ti
-    ballast.dev/values: 5c654da8945f072c1de1bfcd1be57d733940072158a575a8c6dcca2b63ba64df
+    ballast.dev/values: 9a940a0893b1d5e058dce72ba119f4c8585bf8c73340e0ccbfbfac628bdea850
   labels:
     app.kubernetes.io/component: kafka
     app.kubernetes.io/instance: orders
@@ -1854,7 +1854,7 @@ metadata:
     ballast.dev/replicas: '1'
     ballast.dev/storage: 4Ti
     ballast.dev/storage-disk-3: 4Ti
-    ballast.dev/values: 5c654da8945f072c1de1bfcd1be57d733940072158a575a8c6dcca2b63ba64df
+    ballast.dev/values: 9a940a0893b1d5e058dce72ba119f4c8585bf8c73340e0ccbfbfac628bdea850
   labels:
     app.kubernetes.io/component: kafka
     app.kubernetes.io/instance: orders
@@ -2169,7 +2169,7 @@ metadata:
     ballast.dev/budgets: 'true'
     ballast.dev/replicas: '5'
     ballast.dev/storage: 20Gi
-    ballast.dev/values: 5c654da8945f072c1de1bfcd1be57d733940072158a575a8c6dcca2b63ba64df
+    ballast.dev/values: 9a940a0893b1d5e058dce72ba119f4c8585bf8c73340e0ccbfbfac628bdea850
   labels:
     app.kubernetes.io/component: zookeeper
     app.kubernetes.io/instance: orders

@@ -76,7 +76,7 @@ spec:
         - ballast-coordinator
         env:
         - name: BALLAST_VALUES_CHECKSUM
-          value: 79ff8cf3524f761ae6067996de2f644f646a3ba18c972302aec855d5a037068c
+          value: a3cfa7e15c5dd645d70c07fb4b10769cd1b827a9bd15d7384bb8ca933a59f2af
         - name: BALLAST_POD_NAME
           valueFrom:
             fieldRef:
@@ -702,7 +702,7 @@ metadata:
     ballast.dev/budgets: 'true'
     ballast.dev/replicas: '3'
     ballast.dev/storage: 10Gi
-    ballast.dev/values: 79ff8cf3524f761ae6067996de2f644f646a3ba18c972302aec855d5a037068c
+    ballast.dev/values: a3cfa7e15c5dd645d70c07fb4b10769cd1b827a9bd15d7384bb8ca933a59f2af
   labels:
     app.kubernetes.io/component: kafka
     app.kubernetes.io/instance: demo

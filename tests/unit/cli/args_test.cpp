@@ -158,7 +158,8 @@ TEST(Args, FindsAHandlerForEveryCommandOfTheTable) {
             const bool has_value = option.value.kind != ValueKind::flag;
             if (has_value && (option.required || chosen)) {
                 const auto& choices = option.value.choices;
-                line += " " + std::string(choices.empty() ? "kafka-0" : choices.front());
+                const auto* const any = option.value.kind == ValueKind::duration ? "1h" : "kafka-0";
+                line += " " + std::string(choices.empty() ? any : choices.front());
             }
         }
         EXPECT_EQ(parsed(line).arguments.command, &spec) << line;
