@@ -125,7 +125,7 @@ std::string CoordinatorModel::start_maintenance(int host) {
     if (other_host_in_the_way(current_view(), book(), name)) {
         return "waiting";
     }
-    const auto goal = maintenance_goal(current_view(), name, cluster_.nodes_on(host), false);
+    const auto goal = maintenance_goal(current_view(), name, cluster_.nodes_on(host), {});
     return goal && begin({.work = {.kind = OperationKind::maintenance},
                           .staged = plan_stages(OperationKind::maintenance, *goal)})
                ? "stopping"

@@ -119,7 +119,7 @@ TEST_F(Maintenance, HoldsTheClusterOnlyWhileTheBrokerCatchesUp) {
     EXPECT_TRUE(other_host_in_the_way(view_, book_, "b")) << "it may only be slow";
     give_symptom(node(view_, "kafka-0"), {.code = agent_api::kReplicationFailed});
     EXPECT_FALSE(other_host_in_the_way(view_, book_, "b"));
-    EXPECT_FALSE(maintenance_goal(view_, "b", {"kafka-1"}, false)) << "may-stop refuses";
+    EXPECT_FALSE(maintenance_goal(view_, "b", {"kafka-1"}, {})) << "may-stop refuses";
     fall_behind(0);
     EXPECT_EQ(run().state, "ended");
 }
