@@ -42,6 +42,7 @@ class Administrators : public ::testing::Test {
         ASSERT_TRUE(write_coordinator(home, "demo", "127.0.0.1", {}));
         ASSERT_TRUE(ensure_certificates(home, "demo", {}, clock.wall()));
         ASSERT_TRUE(store_private_file(home.root / file_name::kMachine, "{}"));
+        cluster.document = [] { return Result<document::Document>(); };
         cluster.agents = [](const NodeIdentity&) {
             return std::make_unique<SilentOperatorAgent>();
         };

@@ -379,7 +379,8 @@ TEST_F(DeclaredObjects, RestoredOnesAreOnlyComparedUntilAFileIsApplied) {
     }
     EXPECT_THAT(declare("topics: [{name: a, delete: true}, {name: b}]"),
                 ElementsAre("created topic b"));
-    EXPECT_THAT(report_.refused, ElementsAre(HasSubstr("restored or lost")));
+    EXPECT_THAT(report_.refused,
+                ElementsAre(HasSubstr("restored or lost"), HasSubstr("no longer declared")));
 }
 
 TEST_F(DeclaredObjects, ThoseThatAreNewerThanARestoreNeedNoCode) {

@@ -15,6 +15,7 @@
 
 #include <array>
 #include <filesystem>
+#include <fstream>
 #include <functional>
 #include <string>
 #include <vector>
@@ -59,6 +60,11 @@ class Child {
             ::execv("/bin/sh", argv.data());
             ::_exit(1);
         });
+        // The kernel closes the child's descriptors before it publishes the new command line.
+        const auto file = "/proc/" + std::to_string(pid_) + "/cmdline";
+        for (int tries = 0; tries < 5000 && std::ifstream(file).peek() == EOF; ++tries) {
+            ::usleep(1000);
+        }
     }
     Child(const Child&) = delete;
     Child& operator=(const Child&) = delete;

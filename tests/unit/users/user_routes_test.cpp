@@ -96,7 +96,7 @@ TEST_F(UserRoutes, CertificateUsersNeedTheImportedKey) {
     const auto created = call("createUser", member("name", "ann"));
     ASSERT_TRUE(created) << created.error().message;
     EXPECT_EQ(created->event, "created user ann");
-    EXPECT_EQ(saves_, 2);
+    EXPECT_EQ(saves_, 3) << "the key, the user, and the record of who has got its files";
 
     const auto plain = call("getClientConfig", {}, {{"user", "ann"}, {"directory", "/laptop"}});
     ASSERT_TRUE(plain) << plain.error().message;
