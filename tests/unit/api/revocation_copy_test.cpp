@@ -121,6 +121,17 @@ TEST_F(NodeRevocations, CountOnlyTheProofOfTheRunningJvm) {
     EXPECT_EQ(obstacle(""), "NEEDS_RESTART") << "it must close Kerberos connections too";
 }
 
+boost::asio::awaitable<Result<void>> revoke_between_writes(auto& copy, Revocations list,
+                                                           http::BodyWriter& body) {
+    CO_TRY_VOID(co_await body.write("before"));
+    CO_TRY_VOID(co_await copy.take(std::move(list), {}));
+    co_return co_await body.write("after");
+}
+
+boost::asio::awaitable<Result<http::Response>> answer_of(http::Route route, http::Request request) {
+    co_return co_await std::get<http::Handler>(route.handler)(std::move(request));
+}
+
 TEST_F(NodeRevocations, RefuseARevokedOperatorAlsoInAnOpenStream) {
     const auto subject = token_subject("alice", std::string(64, 'a'));
     Revocations list;
@@ -129,17 +140,11 @@ TEST_F(NodeRevocations, RefuseARevokedOperatorAlsoInAnOpenStream) {
     const http::Handler name = [](http::Request asked) -> boost::asio::awaitable<http::Response> {
         co_return http::Response{.body = asked.peer.name};
     };
-    const http::StreamHandler stream =
-        [&](http::Request, http::BodyWriter& body) -> boost::asio::awaitable<Result<void>> {
-        CO_TRY_VOID(co_await body.write("before"));
-        CO_TRY_VOID(co_await copy->take(list, {}));
-        co_return co_await body.write("after");
+    const http::StreamHandler stream = [&](const http::Request&, http::BodyWriter& body) {
+        return revoke_between_writes(*copy, list, body);
     };
     const auto routes = copy->guard({{.handler = name}, {.handler = stream}});
-    const auto answer = [&]() -> boost::asio::awaitable<Result<http::Response>> {
-        co_return co_await std::get<http::Handler>(routes[0].handler)(request);
-    };
-    const auto ask = [&] { return run_here(answer()).value(); };
+    const auto ask = [&] { return run_here(answer_of(routes[0], request)).value(); };
     EXPECT_EQ(ask().body, "alice");
     CollectedBody body;
     EXPECT_FALSE(run_here(std::get<http::StreamHandler>(routes[1].handler)(request, body)));
