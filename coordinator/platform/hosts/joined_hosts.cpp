@@ -210,7 +210,7 @@ Result<void> note_password_holder(const ClusterFolder& folder, const std::string
     }
     auto text = stored.value_or("");
     for (const auto& digest : password_digests(folder)) {
-        text += host + " " + digest + "\n";
+        text.append(host).append(" ").append(digest).append("\n");
     }
     TRY_VOID(make_folders(folder.pki(), kPrivateFolder));
     return write_file_durably(folder.pki() / kRemovedHosts, text, kPrivateFile);
