@@ -25,7 +25,7 @@ Error tls_error(const boost::system::error_code& code) {
     return transport_error(code);
 }
 
-// What the streams in clear and with TLS share.
+// The base of the plaintext stream and the TLS stream.
 template <class Socket>
 class SocketStream : public Stream {
   public:
